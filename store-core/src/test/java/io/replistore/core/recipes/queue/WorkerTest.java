@@ -5,130 +5,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.replistore.api.Bytes;
-import io.replistore.api.Revision;
 import io.replistore.api.coordination.Claim;
-import io.replistore.api.coordination.DeadLetter;
 import io.replistore.api.coordination.QueueConsumer;
-import io.replistore.api.coordination.QueueHandler;
-import io.replistore.api.coordination.QueueOptions;
 import io.replistore.api.coordination.QueueWorker;
 import io.replistore.api.coordination.Session;
 import io.replistore.api.coordination.SharedPriorityQueue;
-import io.replistore.api.coordination.SharedQueue;
-import io.replistore.api.coordination.WorkerOptions;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.NoLeaderException;
 import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.UnavailableException;
-import io.replistore.api.kv.Op;
 import io.replistore.api.watch.WatchSignal;
-import io.replistore.core.recipes.OtherProcess;
-import io.replistore.core.recipes.ScriptedFixture;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** A worker whose requests and handlers fail, on a manual clock. */
-class WorkerTest extends ScriptedFixture {
-  private static final Duration SECOND = Duration.ofSeconds(1);
-
-  private final SharedQueue queue = store.coordination().queue("work");
-  private final List<String> begun = new CopyOnWriteArrayList<>();
-  private final List<QueueWorker> workers = new ArrayList<>();
-
-  /** Joining it ignores interrupts. */
-  private final CompletableFuture<Boolean> gate = new CompletableFuture<>();
-
-  @AfterEach
-  void closeWorkers() {
-    gate.complete(true);
-    workers.forEach(QueueWorker::close);
-    eventually(() -> threads() == 0);
-  }
-
-  private static long threads() {
-    return Thread.getAllStackTraces().keySet().stream()
-        .filter(thread -> thread.getName().startsWith("replistore-worker-work-"))
-        .count();
-  }
-
-  private QueueWorker start(
-      long deliveriesMax, UnaryOperator<WorkerOptions> options, QueueHandler handler) {
-    QueueWorker worker =
-        recipes
-            .queue("work", o -> o.deliveriesMax(deliveriesMax))
-            .worker(
-                claim -> {
-                  begun.add(claim.utf8());
-                  handler.handle(claim);
-                },
-                options);
-    workers.add(worker);
-    return worker;
-  }
-
-  private void add(String... values) {
-    List.of(values).forEach(queue::add);
-  }
-
-  private void advanceUntil(Callable<Boolean> condition) {
-    eventually(
-        () -> {
-          boolean isMet = condition.call();
-          if (!isMet) {
-            clock.advance(BACKOFF);
-          }
-          return isMet;
-        });
-  }
-
-  private void awaitIdle() {
-    awaitIdle(1);
-  }
-
-  private void awaitIdle(int places) {
-    eventually(
-        () ->
-            keys("queue/work/line").size() == places
-                && keys("queue/work/claim").isEmpty()
-                && Thread.getAllStackTraces().values().stream()
-                    .anyMatch(WorkerTest::waitsForAnItem));
-  }
-
-  private static boolean waitsForAnItem(StackTraceElement[] stack) {
-    return Stream.of(stack)
-        .anyMatch(
-            frame ->
-                frame.getMethodName().equals("sleep")
-                    && frame.getClassName().equals(QueueState.class.getName()));
-  }
-
-  /** A worker's first write is its place in the line. */
-  private void passPlace() {
-    script.pass("txn.commit");
-  }
-
-  private DeadLetter deadLetter() {
-    try (QueueConsumer dead = queue.deadLetters().consumer()) {
-      return dead.peek().orElseThrow().deadLetter().orElseThrow();
-    }
-  }
-
+class WorkerTest extends WorkerFixture {
   @Test
   void backlog_costsOneWritePerItem() {
     add("a", "b", "c");
@@ -467,228 +366,6 @@ class WorkerTest extends ScriptedFixture {
         .hasMessageContaining("backoffMax");
   }
 
-  private static List<String> numbered(String prefix, int count) {
-    return IntStream.range(0, count).mapToObj(i -> prefix + i).toList();
-  }
-
-  private static void rejectBad(Claim claim) {
-    if (claim.utf8().startsWith("bad")) {
-      throw new IllegalStateException("a bad item");
-    }
-  }
-
-  /** The place of a worker on another instance that never claims anything. */
-  private void addBusyWorker(String instance) {
-    store.kv().put("/coordination/queue/work/line/" + instance, instance);
-  }
-
-  @Test
-  void runsOfBadItems_theGoodOnesFollowInOrder_withoutAPause() {
-    List<String> all = new ArrayList<>(numbered("bad", 300));
-    all.addAll(numbered("good", 20));
-    all.addAll(numbered("bad again", 100));
-    all.forEach(queue::add);
-
-    start(5, o -> o, WorkerTest::rejectBad);
-
-    eventually(() -> begun.size() == all.size());
-    assertThat(begun).isEqualTo(all);
-  }
-
-  @Test
-  void workerKeepsFailing_retriesOneItemPerPause_butTakesANewOneAtOnce() {
-    numbered("bad", 5).forEach(queue::add);
-    start(5, o -> o.backoff(SECOND, SECOND), WorkerTest::rejectBad);
-    eventually(() -> begun.size() == 5);
-    awaitIdle(0);
-
-    clock.advance(SECOND);
-    eventually(() -> begun.size() >= 6);
-    awaitIdle(0);
-    add("good");
-
-    eventually(() -> begun.contains("good"));
-    assertThat(begun.indexOf("good")).isEqualTo(6);
-  }
-
-  @Test
-  void newItemsFailSlowly_onlyOneThreadTakesThem_untilOneSucceeds() {
-    AtomicBoolean isFirst = new AtomicBoolean(true);
-    CountDownLatch together = new CountDownLatch(2);
-    startProbingWithThreeThreads(
-        claim -> {
-          if (isFirst.getAndSet(false)) {
-            gate.join();
-          } else {
-            together.countDown();
-            together.await();
-          }
-        });
-
-    gate.complete(true);
-
-    eventually(() -> queue.size() == 0);
-  }
-
-  @Test
-  void close_workerKeepsFailing_endsItsWaitingThreadsAndItsAlarm() {
-    QueueWorker worker = startProbingWithThreeThreads(claim -> new CountDownLatch(1).await());
-
-    worker.close();
-
-    eventually(() -> threadsIn("sleep") == 0);
-    assertThat(registry.blocked().describe()).isEmpty();
-  }
-
-  /** Returns when one thread handles the first of three good items, which follow three bad ones. */
-  private QueueWorker startProbingWithThreeThreads(QueueHandler good) {
-    Semaphore failures = new Semaphore(0);
-    numbered("bad", 3).forEach(queue::add);
-    QueueWorker worker =
-        start(
-            1,
-            o -> o.concurrency(3).drainTimeout(Duration.ofMillis(1)),
-            claim -> {
-              failures.acquire(claim.utf8().startsWith("bad") ? 1 : 0);
-              rejectBad(claim);
-              good.handle(claim);
-            });
-    eventually(() -> begun.size() == 3);
-    clock.advance(SECOND);
-    failures.release(3);
-    eventually(() -> queue.deadLetters().size() == 3 && threadsIn("sleep") == 3);
-    numbered("good", 3).forEach(queue::add);
-    eventually(() -> threadsIn("sleep") == 2 && begun.size() == 4);
-    return worker;
-  }
-
-  @Test
-  void workerKeepsFailing_moreRetriesThanItsIndexHolds_takesNewItemsAtOnce() {
-    numbered("bad", 30).forEach(queue::add);
-    QueueStorage small =
-        new QueueStorage(
-            new OtherProcess(store, store, clock).sessions(),
-            ItemOrder.FIFO,
-            "work",
-            QueueOptions.DEFAULT,
-            ItemOrder.FIFO.keys("work"),
-            8,
-            null);
-    QueueHandler handler =
-        claim -> {
-          begun.add(claim.utf8());
-          rejectBad(claim);
-        };
-    workers.add(StoreWorker.start(small, handler, WorkerOptions.DEFAULT.concurrency(3)));
-    eventually(() -> begun.size() == 30 && threadsIn("sleep") == 3);
-    clock.advance(SECOND);
-    eventually(() -> begun.size() > 30 && threadsIn("sleep") == 3);
-
-    add("good");
-
-    eventually(() -> begun.contains("good"));
-  }
-
-  @Test
-  void workerKeepsFailing_takesAnItemThatWasOnlyForgivenAtOnce() {
-    numbered("bad", 5).forEach(queue::add);
-    start(5, o -> o, WorkerTest::rejectBad);
-    eventually(() -> begun.size() == 5);
-    QueueKeys keys = ItemOrder.FIFO.keys("work");
-
-    store
-        .txn()
-        .then(
-            Op.put(
-                keys.item("interrupted"),
-                Deliveries.NONE.nextForgiven().releasedUntil(0).toBytes()),
-            Op.put(keys.value("interrupted"), Bytes.utf8("good")))
-        .commit();
-
-    eventually(() -> begun.contains("good"));
-  }
-
-  @Test
-  void badItem_afterAnOutage_endsThePause() {
-    numbered("down", 3).forEach(queue::add);
-    add("bad", "good");
-    start(
-        5,
-        o -> o.outage(e -> e instanceof IOException),
-        claim -> {
-          rejectBad(claim);
-          if (claim.utf8().startsWith("down") && claim.deliveries() == 1) {
-            throw new IOException("refused");
-          }
-        });
-    eventually(() -> begun.size() == 3);
-    awaitIdle(0);
-    assertThat(begun).hasSize(3);
-
-    clock.advance(SECOND);
-
-    eventually(() -> queue.size() == 1);
-  }
-
-  @Test
-  void forgivenOutage_thenAFailureElsewhere_leavesNoDeliveryToThatPeer() {
-    WorkerPace pace = new WorkerPace(clock, WorkerOptions.DEFAULT.outage(e -> true), 2);
-    Item first = itemWith(Deliveries.NONE);
-    for (int i = 0; i < 3; i++) {
-      assertThat(pace.onFailure(first, WorkerPace.Failure.OUTAGE, new IOException(), 0, true))
-          .isTrue();
-    }
-
-    assertThat(pace.hasJustFailed(itemWith(Deliveries.NONE.next()))).isFalse();
-  }
-
-  private static Item itemWith(Deliveries state) {
-    return new Item("id", Revision.of(1), Revision.of(1), state, ItemOrder.ALWAYS_DUE, 0);
-  }
-
-  @Test
-  void outageOption_throws_theItemIsKept_andTheAlarmNamesTheOutage() {
-    add("bad");
-    start(
-        2,
-        o ->
-            o.outage(
-                e -> {
-                  throw new UnsupportedOperationException("a bug of the application");
-                }),
-        WorkerTest::rejectBad);
-
-    advanceUntil(() -> registry.blocked().describe().contains("with an outage"));
-
-    assertThat(queue.size()).isOne();
-  }
-
-  @Test
-  void outage_ofOneItemWhileOthersSucceed_usesUpItsDeliveries() {
-    add("bad");
-    start(2, o -> o.outage(e -> true), WorkerTest::rejectBad);
-
-    advanceUntil(
-        () -> {
-          if (queue.size() < 2) {
-            add("good");
-          }
-          return queue.deadLetters().size() == 1;
-        });
-
-    assertThat(deadLetter().deliveries()).as("the first is forgiven").isGreaterThan(2);
-  }
-
-  @Test
-  void badItemsBetweenGoodOnes_raiseNoAlarm() {
-    add("bad0", "bad1", "good", "bad2", "bad3");
-
-    start(1, o -> o, WorkerTest::rejectBad);
-
-    eventually(() -> queue.deadLetters().size() == 4);
-    assertThat(registry.blocked().describe()).isEmpty();
-  }
-
   @Test
   void close_callerIsInterrupted_interruptsTheHandlerAndStaysInterrupted() {
     add("a");
@@ -701,82 +378,6 @@ class WorkerTest extends ScriptedFixture {
     assertThat(Thread.interrupted()).isTrue();
     eventually(() -> keys("queue/work/claim").isEmpty());
     assertThat(queue.size()).isOne();
-  }
-
-  private static long threadsIn(String method) {
-    return Thread.getAllStackTraces().entrySet().stream()
-        .filter(thread -> thread.getKey().getName().startsWith("replistore-worker-work-"))
-        .filter(
-            thread -> Stream.of(thread.getValue()).anyMatch(f -> f.getMethodName().equals(method)))
-        .count();
-  }
-
-  @Test
-  void busyConsumerExists_theNextProbeFollowsThePause() {
-    add("held", "bad0", "bad1", "bad2");
-    assertThat(queue.consumer().poll()).isPresent();
-    start(5, o -> o.backoff(SECOND, SECOND), WorkerTest::rejectBad);
-    eventually(
-        () ->
-            begun.size() == 3
-                && keys("queue/work/claim").size() == 1
-                && Thread.getAllStackTraces().values().stream()
-                    .anyMatch(WorkerTest::waitsForAnItem));
-
-    clock.advance(SECOND);
-
-    eventually(() -> begun.size() == 4);
-  }
-
-  @Test
-  void onlyBadItems_becomeDeadLetters_andTheAlarmLastsUntilASuccess() {
-    numbered("bad", 4).forEach(queue::add);
-    start(1, o -> o, WorkerTest::rejectBad);
-    eventually(() -> queue.deadLetters().size() == 4 && keys("queue/work/line").isEmpty());
-
-    advanceUntil(() -> keys("queue/work/line").size() == 1);
-    assertThat(registry.blocked().describe()).contains("its handler keeps failing", "a bad item");
-
-    add("good");
-    eventually(() -> registry.blocked().isEmpty());
-  }
-
-  @Test
-  void handlerClosesItsClaimAndThrows_theWorkerKeepsFailing() {
-    numbered("bad", 3).forEach(queue::add);
-
-    start(
-        1,
-        o -> o,
-        claim -> {
-          try (claim) {
-            rejectBad(claim);
-          }
-        });
-
-    eventually(() -> registry.blocked().describe().contains("its handler keeps failing"));
-  }
-
-  @Test
-  void busyConsumerExists_anItemIsSpared_andAvailableAtOnce() {
-    add("held", "bad0", "bad1", "bad2");
-    QueueConsumer busy = queue.consumer();
-    assertThat(busy.poll()).isPresent();
-
-    start(5, o -> o.backoff(LONG, LONG), WorkerTest::rejectBad);
-
-    eventually(() -> begun.size() == 3 && keys("queue/work/claim").size() == 1);
-    assertThat(busy.poll().map(claim -> claim.utf8() + "/" + claim.deliveries()))
-        .contains("bad2/2");
-  }
-
-  @Test
-  void busyConsumerExists_probesPassTheItemsThatWereSpared() {
-    add("held", "bad0", "bad1", "bad2", "bad3", "good");
-    assertThat(queue.consumer().poll()).isPresent();
-    start(5, o -> o, WorkerTest::rejectBad);
-
-    advanceUntil(() -> begun.contains("good"));
   }
 
   @Test
@@ -822,44 +423,6 @@ class WorkerTest extends ScriptedFixture {
     clock.advance(Duration.ofSeconds(7));
 
     eventually(() -> keys("queue/work/claim").isEmpty());
-  }
-
-  @Test
-  void oneBadItem_raisesNoAlarm() {
-    add("bad");
-    start(5, o -> o.backoff(SECOND, SECOND), WorkerTest::rejectBad);
-
-    advanceUntil(() -> queue.size() == 0);
-
-    assertThat(begun).hasSize(5);
-    assertThat(registry.blocked().describe()).isEmpty();
-  }
-
-  @Test
-  void anotherWorkerExists_theLastDeliveryIsLeftToIt_forAMinute() {
-    addBusyWorker("other");
-    add("bad");
-    start(3, o -> o.backoff(SECOND, SECOND), WorkerTest::rejectBad);
-    advanceUntil(() -> begun.size() == 2);
-    awaitIdle(2);
-    clock.advance(Duration.ofSeconds(30));
-    awaitIdle(2);
-    assertThat(begun).hasSize(2);
-
-    clock.advance(Duration.ofMinutes(1));
-
-    eventually(() -> queue.deadLetters().size() == 1);
-  }
-
-  @Test
-  void anotherWorkerExists_aWorkerThatKeepsFailingCostsNoDelivery() {
-    addBusyWorker("other");
-    numbered("bad", 10).forEach(queue::add);
-    start(2, o -> o, WorkerTest::rejectBad);
-
-    advanceUntil(() -> begun.size() >= 25);
-
-    assertThat(queue.deadLetters().size()).isZero();
   }
 
   @Test

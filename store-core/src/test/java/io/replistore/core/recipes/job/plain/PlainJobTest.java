@@ -9,12 +9,10 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.admin.Admin;
 import io.replistore.api.admin.JobSummary;
 import io.replistore.api.admin.JobSummary.Outcome;
-import io.replistore.api.admin.Problem;
 import io.replistore.api.coordination.Coordination;
 import io.replistore.api.coordination.FencingToken;
 import io.replistore.api.coordination.HeldLock;
 import io.replistore.api.coordination.JobHandler;
-import io.replistore.api.coordination.JobOptions;
 import io.replistore.api.coordination.Schedule;
 import io.replistore.api.coordination.ScheduledJob;
 import io.replistore.api.coordination.Session;
@@ -22,20 +20,13 @@ import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.core.InMemoryStore;
-import io.replistore.core.recipes.job.Failures;
-import io.replistore.core.recipes.job.JobKeys;
-import io.replistore.core.recipes.job.JobRecord;
-import io.replistore.core.recipes.job.LastRun;
 import io.replistore.core.recipes.session.RecipeKind;
-import io.replistore.core.time.ManualTicker;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalTime;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -46,61 +37,15 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Jobs on a manual clock, which starts at midnight. Each session is an instance. */
-class PlainJobTest {
-  private static final Schedule NIGHTLY = Schedule.daily(LocalTime.of(2, 0), ZoneOffset.UTC);
-  private static final Schedule MINUTELY =
-      Schedule.of(time -> time.truncatedTo(ChronoUnit.MINUTES).plusSeconds(60));
-  private static final UnaryOperator<JobOptions> CATCH_UP = o -> o.catchUp(Duration.ofHours(6));
-
-  private final ManualTicker clock = new ManualTicker();
-  private final ReplicatedStore store = InMemoryStore.create(o -> o.ticker(clock));
-  private final Admin admin = store.coordination().admin();
-
-  /** Each as its instance and its due time in minutes. */
-  private final List<String> runs = new ArrayList<>();
-
-  @AfterEach
-  void close() {
-    store.close();
-  }
-
-  private JobHandler noting(String instance) {
-    return run -> runs.add(instance + run.dueTime().getEpochSecond() / 60);
-  }
-
-  private JobHandler failing(String instance) {
-    return run -> {
-      noting(instance).run(run);
-      throw new IOException("the bank is down");
-    };
-  }
-
-  private Session instance() {
-    return store.coordination().openSession();
-  }
-
-  private void minutes(long count) {
-    clock.advance(Duration.ofMinutes(count));
-  }
-
-  private JobSummary summary() {
-    return admin.jobs(o -> o).items().get(0);
-  }
-
-  private String problems() {
-    return store.cluster().localHealth().reason();
-  }
-
+class PlainJobTest extends PlainJobFixture {
   @Test
   void dismiss_theFailureHasLeftTheRecord_aLaterSweepDeletesTheDismissal() {
     // Each pair of failed runs is a series, which displaces the oldest one.
@@ -435,72 +380,6 @@ class PlainJobTest {
     assertThat(summary().failures()).isNotEmpty();
   }
 
-  @ParameterizedTest
-  @CsvSource({"0, 4", "4, 0", "2, 4", "4, 2"})
-  void partitionsChange_eachTickRunsInOneLayout_andFailuresCarryOver_S13_8(int before, int after) {
-    ScheduledJob old = instance().schedule("j", MINUTELY, failing("a"), o -> o.partitions(before));
-    clock.advance(Duration.ofSeconds(30));
-    instance().schedule("j", MINUTELY, noting("b"), o -> o.partitions(after));
-    clock.advance(Duration.ofSeconds(35));
-
-    old.close();
-    minutes(10);
-
-    assertThat(runs).filteredOn("a1"::equals).hasSize(Math.max(1, before));
-    assertThat(runs).filteredOn("b2"::equals).hasSize(Math.max(1, after));
-    assertThat(runs).doesNotContain("b1", "a2");
-    assertThat(admin.jobs().items()).hasSize(1);
-    assertThat(admin.problems()).extracting(Problem::kind).containsOnly(Problem.Kind.JOB_FAILED);
-
-    admin.rerun(summary().id(), Instant.ofEpochSecond(60));
-    minutes(1);
-    assertThat(runs).filteredOn("b1"::equals).hasSize(Math.max(1, after));
-    assertThat(summary().failures()).isEmpty();
-  }
-
-  @ParameterizedTest
-  @CsvSource({"0, 4", "4, 0", "2, 4"})
-  void partitionsChange_duringAStop_theOwedTickRunsInEachPartition(int before, int after) {
-    ScheduledJob old = instance().schedule("j", NIGHTLY, noting("a"), o -> o.partitions(before));
-    minutes(119);
-    old.close();
-    minutes(2);
-
-    instance().schedule("j", NIGHTLY, noting("b"), o -> o.partitions(after));
-    minutes(1);
-
-    assertThat(runs).containsOnly("b120").hasSize(Math.max(1, after));
-  }
-
-  @Test
-  void partitionsWereRemovedOnAnEarlierRelease_theirStaleRecordsAreIgnored() {
-    ScheduledJob a = instance().schedule("j", MINUTELY, noting("a"), CATCH_UP);
-    minutes(1);
-    JobRecord stale = JobRecord.first(Instant.EPOCH).adopted(1_000_000, 1, Instant.EPOCH);
-    store.kv().put(JobKeys.record(RecipeKind.JOB.keys("group:job:j:j"), 0), stale.encode());
-    minutes(1);
-    a.close();
-
-    instance().schedule("j", MINUTELY, noting("b"), CATCH_UP);
-    minutes(1);
-
-    assertThat(runs).containsExactly("a1", "a2", "b3");
-  }
-
-  @Test
-  void partitionsDiffer_fromTheStart_oneLayoutRunsAndTheOtherShowsInHealth() {
-    instance().schedule("j", MINUTELY, noting("a"));
-    ScheduledJob other = instance().schedule("j", MINUTELY, noting("b"), o -> o.partitions(2));
-
-    minutes(6);
-
-    assertThat(runs).containsExactly("a1", "a2", "a3", "a4", "a5", "a6");
-    assertThat(problems()).contains("with other partitions");
-    other.close();
-    minutes(1);
-    assertThat(problems()).isEmpty();
-  }
-
   @Test
   void fullStore_failuresStayListedAndRepeatable_S13_5() {
     try (ReplicatedStore small =
@@ -529,179 +408,6 @@ class PlainJobTest {
       clock.advance(Duration.ofSeconds(30));
       assertThat(runs).containsExactly("a1", "a2", "b1", "b2");
     }
-  }
-
-  @Test
-  void dismissJob_onlyOnceNoInstanceHasIt_deletesItsKeys() {
-    ScheduledJob job = instance().schedule("j", MINUTELY, failing("a"));
-    minutes(1);
-    String id = summary().id();
-    assertThat(admin.dismissJob(id)).isFalse();
-    job.close();
-    minutes(5);
-    assertThat(admin.problems()).isNotEmpty();
-
-    assertThat(admin.dismissJob(id)).isTrue();
-
-    assertThat(admin.problems()).isEmpty();
-    assertThat(store.kv().range(KeyRange.prefix("/coordination/job/")).keyValues()).isEmpty();
-    assertThat(admin.dismissJob(id)).isFalse();
-  }
-
-  @Test
-  void dismissJob_itsElectionHasALeader_onlyIfThatHasLeftItOverdue() {
-    Bytes candidate = RecipeKind.ELECTION.keys("e").key("a");
-    long token = store.kv().put(candidate, Bytes.empty()).revision().value();
-    Instant now = Instant.EPOCH;
-    JobRecord first = JobRecord.first(now);
-    Map.of("stuck", first.adopted(token, 1, now), "removed", first.adopted(token - 1, 1, now))
-        .forEach(
-            (name, record) ->
-                store
-                    .kv()
-                    .put(
-                        JobKeys.record(RecipeKind.JOB.keys("election:e:" + name), 0),
-                        record.encode()));
-    assertThat(admin.dismissJob("election:e:removed")).isFalse();
-
-    minutes(2);
-
-    assertThat(admin.dismissJob("election:e:removed")).isTrue();
-    assertThat(admin.dismissJob("election:e:stuck")).isFalse();
-  }
-
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void dismissJob_plainJobIsOverdueButHasACandidate_isRefused(boolean isPartitioned) {
-    ScheduledJob job =
-        instance().schedule("a:b", MINUTELY, noting("a"), o -> o.partitions(isPartitioned ? 2 : 0));
-    minutes(1);
-    job.close();
-    minutes(5);
-    Bytes candidate =
-        isPartitioned
-            ? RecipeKind.PARTITIONS.keys("job:a:b").inner("members").key("b")
-            : RecipeKind.ELECTION.keys("job:a:b").key("b");
-    store.kv().put(candidate, Bytes.empty());
-
-    assertThat(admin.dismissJob(summary().id())).isFalse();
-
-    store.kv().delete(candidate);
-    assertThat(admin.dismissJob(summary().id())).isTrue();
-  }
-
-  @Test
-  void dismissJob_isSwitchedOffOnAnInstance_isRefusedUntilThatStops() {
-    putRecord("election:e:off", 0, JobRecord.first(Instant.EPOCH));
-    Bytes state = RecipeKind.JOB_INSTANCE.keys("a").key("state");
-    store.kv().put(state, Bytes.utf8("running 0 election%3Ae%3Aoff"));
-    minutes(5);
-
-    assertThat(admin.dismissJob("election:e:off")).isFalse();
-
-    store.kv().put(state, Bytes.utf8("stopped 0 election%3Ae%3Aoff"));
-    assertThat(admin.dismissJob("election:e:off")).isTrue();
-  }
-
-  private void putRecord(String id, int partition, JobRecord record) {
-    store.kv().put(JobKeys.record(RecipeKind.JOB.keys(id), partition), record.encode());
-  }
-
-  @Test
-  void oneNameWithAndWithoutPartitions_inOneProgram_bothRun() {
-    store.coordination().schedule("j", MINUTELY, noting("a"));
-    store.coordination().schedule("j", MINUTELY, noting("b"), o -> o.partitions(2));
-
-    minutes(2);
-
-    assertThat(runs).containsExactlyInAnyOrder("a1", "b1", "b1", "a2", "b2", "b2");
-    assertThat(admin.jobs().items()).hasSize(2);
-  }
-
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void oneNameWithAndWithoutPartitions_haveCoexisted_bothContinueInAnyInstance(boolean stopsBoth) {
-    Session both = instance();
-    ScheduledJob whole = both.schedule("j", MINUTELY, noting("a"));
-    ScheduledJob divided = both.schedule("j", MINUTELY, noting("a"), o -> o.partitions(2));
-    minutes(1);
-    whole.close();
-    minutes(1);
-    if (stopsBoth) {
-      divided.close();
-      minutes(0);
-    }
-
-    instance().schedule("j", MINUTELY, noting("b"));
-    minutes(1);
-
-    assertThat(runs).contains("b2", "b3");
-    assertThat(admin.jobs().items()).hasSize(2);
-  }
-
-  @ParameterizedTest
-  @ValueSource(ints = {0, 1})
-  void twoNewLayouts_theirHoldsAlternate_oneRuns(int leaving) {
-    Bytes blocker = RecipeKind.ELECTION.keys("job:j").key("blocker");
-    store.kv().put(blocker, Bytes.utf8("blocker"));
-    List<Session> members = List.of(instance(), instance());
-    members.forEach(one -> one.schedule("j", MINUTELY, noting("a"), o -> o.partitions(2)));
-    minutes(1);
-    instance().schedule("j", MINUTELY, noting("b"));
-    minutes(1);
-    members.get(leaving).close();
-    minutes(1);
-
-    store.kv().delete(blocker);
-    minutes(3);
-
-    assertThat(runs).filteredOn(run -> run.endsWith("5")).containsExactly("a5", "a5");
-  }
-
-  @Test
-  void partitionsChange_eachCrashedInAnotherTick_bothAreListed() {
-    minutes(3);
-    for (int partition = 0; partition < 2; partition++) {
-      Instant due = Instant.ofEpochSecond(60 + 60 * partition);
-      putRecord(
-          "group:job:j:j",
-          partition,
-          JobRecord.first(due)
-              .adopted(1, 2, due)
-              .withLast(new LastRun(due, due, null, Outcome.RUNNING, "a"))
-              .withNext(due.plusSeconds(60), due));
-    }
-
-    instance().schedule("j", MINUTELY, noting("b"));
-    clock.advance(Duration.ofSeconds(10));
-    admin.rerun(summary().id(), Instant.MIN, Instant.MAX);
-    clock.advance(Duration.ofSeconds(30));
-
-    assertThat(runs).contains("b1", "b2").doesNotHaveDuplicates();
-  }
-
-  @ParameterizedTest
-  @CsvSource({"0, 2", "2, 0", "2, 3"})
-  void partitionsChange_rerunsWereRequested_theNewLayoutMakesThem(int before, int after) {
-    ScheduledJob old = instance().schedule("j", MINUTELY, failing("a"), o -> o.partitions(before));
-    minutes(2);
-    old.close();
-    minutes(0);
-    String id = summary().id();
-    assertThat(admin.rerun(id, Instant.MIN, Instant.MAX)).isEqualTo(2);
-    if (before > 0) { // One partition has already made both reruns.
-      Bytes key = JobKeys.record(RecipeKind.JOB.keys(id), 0);
-      JobRecord record = JobRecord.decode(store.kv().get(key).value()).orElseThrow();
-      long latest = store.kv().put("x", "").revision().value();
-      putRecord(id, 0, record.withFailures(Failures.NONE.withRerun(latest, false)));
-    }
-    runs.clear();
-
-    instance().schedule("j", MINUTELY, noting("b"), o -> o.partitions(after));
-    clock.advance(Duration.ofSeconds(30));
-
-    assertThat(runs).containsOnly("b1", "b2").hasSize(2 * Math.max(1, after));
-    assertThat(summary().failures()).isEmpty();
   }
 
   @Test
