@@ -113,6 +113,7 @@ final class JobChecker {
   private final List<Span> reruns = new ArrayList<>();
   private final List<Span> givenUp = new ArrayList<>();
   private final Map<Instant, Instant> recordedSuccesses = new TreeMap<>();
+  private final Set<Instant> returned = new TreeSet<>();
   private final Map<String, StepBack> stepBacks = new HashMap<>();
   private final List<Call> tenure = new ArrayList<>();
   private Set<Instant> listed = Set.of();
@@ -218,6 +219,16 @@ final class JobChecker {
     disturbed();
   }
 
+  /** A call has returned. For workloads that report only some of their calls as started. */
+  void returned(JobRun run) {
+    returned.add(run.dueTime());
+  }
+
+  /** Whether the records cover all ticks before {@code due}. */
+  boolean hasRecordedSuccessFrom(Instant due) {
+    return recordedSuccesses.keySet().stream().anyMatch(recorded -> !recorded.isBefore(due));
+  }
+
   void rerunRequested(Instant first, Instant last) {
     reruns.add(new Span(first, last));
   }
@@ -284,7 +295,8 @@ final class JobChecker {
             ? Stream.iterate(first, end::isAfter, job::tickAfter)
             : byDue.keySet().stream().filter(end::isAfter);
     dueTimes
-        .filter(due -> !listed.contains(due) && !isGivenUp(due) && !hasSucceeded(due))
+        .filter(due -> !listed.contains(due) && !isGivenUp(due))
+        .filter(due -> !returned.contains(due) && !hasSucceeded(due))
         .forEach(
             due ->
                 simulation.fail(

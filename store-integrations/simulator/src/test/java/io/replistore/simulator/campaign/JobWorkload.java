@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A scheduled job and a leader worker run on one instance at a time, although one instance may keep
- * failing. A {@link JobChecker} checks that no run starts too often or too early. After the faults,
- * healthy instances do all the work.
+ * failing. A {@link JobChecker} checks that no run starts too often or too early, and that no tick
+ * is lost. After the faults, healthy instances do all the work.
  */
 final class JobWorkload extends RecipeWorkload {
   private static final String NAME = "job";
@@ -35,6 +35,8 @@ final class JobWorkload extends RecipeWorkload {
 
   /** A healthy instance that has failed with all others stays away for a while. */
   private static final Duration RECOVERY = Duration.ofMinutes(6);
+
+  private static final int SERIES_NEAR_MAX = 7;
 
   private final int partitions = oneIn(2) ? 0 : 3;
   private final boolean hasTicks = !oneIn(3);
@@ -136,7 +138,17 @@ final class JobWorkload extends RecipeWorkload {
   }
 
   private void noteSuccess(ReplicatedStore store) {
-    store.coordination().admin().jobs(o -> o).items().forEach(checker::seen);
+    jobsOf(store);
+  }
+
+  /** The series that arrive between two looks could displace older ones unseen. */
+  private List<JobSummary> jobsOf(ReplicatedStore store) {
+    List<JobSummary> jobs = store.coordination().admin().jobs(o -> o).items();
+    jobs.forEach(checker::seen);
+    if (jobs.stream().anyMatch(summary -> summary.failures().size() >= SERIES_NEAR_MAX)) {
+      checker.givenUp(Instant.MIN, Instant.now());
+    }
+    return jobs;
   }
 
   private void misbehave(ReplicatedStore store) {
@@ -174,6 +186,7 @@ final class JobWorkload extends RecipeWorkload {
     if (owner.write(store)) {
       succeeded.add(run.partition());
     }
+    checker.returned(run);
   }
 
   private void lead(ReplicatedStore store, Leadership leadership) throws InterruptedException {
@@ -192,10 +205,11 @@ final class JobWorkload extends RecipeWorkload {
     if (oneIn(3)) {
       leaders.release(part, LockKind.ELECTION, NAME);
     }
-    for (JobSummary summary : admin.jobs(o -> o).items()) {
+    for (JobSummary summary : jobsOf(part)) {
       for (JobSummary.FailedRuns series : summary.failures().stream().limit(1).toList()) {
         Instant last = Collections.min(List.of(series.last(), series.first().plusSeconds(2)));
         if (oneIn(3)) {
+          checker.givenUp(series.first(), series.last());
           admin.dismiss(summary.id(), series.first(), series.last());
         } else {
           checker.rerunRequested(series.first(), last);
@@ -205,6 +219,18 @@ final class JobWorkload extends RecipeWorkload {
     }
   }
 
+  private boolean checkNoRunIsLost(Instant end) {
+    ReplicatedStore store = storeOf(instances().get(0));
+    store.kv().get("barrier"); // Admin reads the local data.
+    List<JobSummary> jobs = jobsOf(store);
+    if (!checker.hasRecordedSuccessFrom(end)) {
+      return false;
+    }
+    checker.checkStillListed(jobs);
+    checker.checkNoRunIsLost(end);
+    return true;
+  }
+
   @Override
   void verify(SimulatedCluster cluster) {
     if (instances().size() < 2) {
@@ -212,12 +238,17 @@ final class JobWorkload extends RecipeWorkload {
     }
     succeeded.clear();
     hasLed = false;
+    Instant calm = Instant.now();
+    checker.disturbed();
     Duration deadline = simulation.elapsed().plus(RECOVERY);
     while (succeeded.size() < Math.max(1, partitions) || !hasLed) {
       check(
           simulation.elapsed().compareTo(deadline) < 0,
           "the job has succeeded only for " + succeeded + "; a worker has led: " + hasLed);
       simulation.sleep(PERIOD);
+    }
+    if (isExact && hasTicks && !clocks.allowOverlap()) {
+      eventually("a success is recorded", () -> checkNoRunIsLost(calm));
     }
     stop();
   }
