@@ -94,8 +94,12 @@ public record ConfigAdmin(AdminScope scope) {
                 ? Optional.empty()
                 : valid.stream().min(Comparator.naturalOrder()),
             views.stream()
-                .flatMap(view -> view.rejected().stream())
-                .map(why -> RejectionText.of(why.cause()))
+                .flatMap(
+                    view ->
+                        view.rejections().stream()
+                            .map(why -> RejectionText.of(why.cause()))
+                            .reduce((first, second) -> first + "; " + second)
+                            .stream())
                 .findFirst(),
             views.stream()
                 .limit(1)

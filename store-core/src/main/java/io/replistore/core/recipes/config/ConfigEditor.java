@@ -115,7 +115,7 @@ record ConfigEditor(
           List<KeyValue> records = keys.read(scope.store().kv(), "eraseHistory", o -> o);
           if (records.isEmpty()
               && views.isEmpty()
-              && scope.firstKeys(keys.unprotected(), 1).isEmpty()) {
+              && scope.firstKeys(keys.unprotected().all(), 1).isEmpty()) {
             // A success would make the operator believe that a secret is gone.
             throw new InvalidArgumentException(
                 "prefix",
@@ -142,7 +142,7 @@ record ConfigEditor(
 
   private List<Op> erasure(ConfigHistory history, List<KeyValue> records) {
     StoredValues now = history.now();
-    List<KeyValue> kept = new ArrayList<>(scope.stream(keys.unprotected()).toList());
+    List<KeyValue> kept = new ArrayList<>(scope.stream(keys.unprotected().all()).toList());
     records.stream().filter(entry -> keys.valid().all().contains(entry.key())).forEach(kept::add);
     Optional.ofNullable(now.entries().get(keys.prefix())).ifPresent(kept::add);
     List<Op> ops = new ValidVersions(scope.store().async(), keys).deletions(kept, now);

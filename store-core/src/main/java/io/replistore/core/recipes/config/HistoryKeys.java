@@ -121,11 +121,8 @@ record HistoryKeys(Bytes prefix) {
     return KeyRange.closedOpen(all().start(), valid().directory());
   }
 
-  /**
-   * Where releases up to 0.5.0 keep the valid versions. Most clients may read and write these keys.
-   */
-  KeyRange unprotected() {
-    return RecipeKind.CONFIG.keys(name()).all();
+  UnprotectedCopies unprotected() {
+    return new UnprotectedCopies(this);
   }
 
   KeyRange allStarted() {

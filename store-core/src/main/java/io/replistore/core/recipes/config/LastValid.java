@@ -4,11 +4,11 @@ import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.Revision;
+import io.replistore.api.cluster.Cluster;
 import io.replistore.api.config.ConfigReader;
 import io.replistore.api.config.ConfigVersion;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.kv.KeyValueStore;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -16,9 +16,14 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds the last valid configuration in this member's revisions and in the history. */
-record LastValid<T>(KeyValueStore kv, HistoryKeys keys, ConfigReader<T> reader) {
+record LastValid<T>(KeyValueStore kv, Cluster cluster, HistoryKeys keys, ConfigReader<T> reader) {
   /** How many puts to go back at most. */
   private static final int STEPS_MAX = 100;
+
+  /**
+   * @param isComplete false if the search ended early, at the last compaction or the step limit
+   */
+  private record Search<T>(Optional<ValidContent<T>> found, boolean isComplete) {}
 
   /**
    * The configuration to use when {@code rejected} is invalid. It can be newer than that of {@code
@@ -31,36 +36,35 @@ record LastValid<T>(KeyValueStore kv, HistoryKeys keys, ConfigReader<T> reader) 
       // A repair has discarded the history of the known state, so that is only the last resort.
       return before(rejected, ConfigState.nothing(), false).or(known::valid);
     }
-    List<ValidContent<T>> found = new ArrayList<>();
-    boolean hasGap = !searchRevisions(rejected.revision(), known.revision(), found);
+    Search<T> revisions = inRevisions(rejected.revision(), known.revision());
+    boolean hasGap = !revisions.isComplete();
     // A new member starts without data. That is no evidence that the defaults were ever in effect.
-    known
-        .valid()
-        .filter(own -> isLive || !hasGap || !own.content().isEmpty())
-        .ifPresent(found::add);
+    Optional<ValidContent<T>> own =
+        known.valid().filter(valid -> isLive || !hasGap || !valid.content().isEmpty());
     List<KeyValue> history = readIfPossible(keys.all());
-    List<KeyValue> kept = new ArrayList<>();
-    Optional.ofNullable(rejected.entries().get(keys.prefix())).ifPresent(kept::add);
-    history.stream().filter(entry -> keys.valid().all().contains(entry.key())).forEach(kept::add);
-    Optional<ValidContent<T>> recorded =
-        hasGap ? searchHistory(history, rejected) : Optional.empty();
-    recorded.ifPresent(found::add);
-    if (found.isEmpty() || (hasGap && !isLive)) {
-      kept.addAll(unprotectedCopies(rejected, history, recorded, kept));
-    }
-    kept.stream()
-        .flatMap(stored -> KeptVersion.decode(stored.value()).stream())
-        .filter(version -> version.revision().isBefore(rejected.revision()))
-        .forEach(version -> read(version.content(), version.revision()).ifPresent(found::add));
-    return found.stream().max(Comparator.comparing(valid -> valid.version().revision()));
+    Optional<ValidContent<T>> recorded = hasGap ? inHistory(history, rejected) : Optional.empty();
+    List<KeyValue> kept = keptCopies(history, rejected);
+
+    List<ValidContent<T>> found =
+        Stream.of(revisions.found(), own, recorded).flatMap(Optional::stream).toList();
+    List<KeyValue> unprotected =
+        found.isEmpty() || (hasGap && !isLive)
+            ? unprotectedCopies(rejected, history, recorded, kept)
+            : List.of();
+    return Stream.of(found.stream(), decode(kept, rejected), decode(unprotected, rejected))
+        .flatMap(candidates -> candidates)
+        .max(Comparator.comparing(valid -> valid.version().revision()));
   }
 
-  /**
-   * The copies of releases up to 0.5.0. Any client can write such a copy, so it must name the
-   * rejected values by their digest, and counts only if the history has no valid version or lacks a
-   * later put. That happens while no view is open, and during a rollback to 0.4.0, which records
-   * none.
-   */
+  /** What {@link ValidVersions} has kept, in the configuration's own key or in the history. */
+  private List<KeyValue> keptCopies(List<KeyValue> history, StoredValues rejected) {
+    return Stream.concat(
+            Stream.ofNullable(rejected.entries().get(keys.prefix())),
+            history.stream().filter(entry -> keys.valid().all().contains(entry.key())))
+        .toList();
+  }
+
+  /** Such a copy must name the rejected values by their digest, which takes access to them. */
   private List<KeyValue> unprotectedCopies(
       StoredValues rejected,
       List<KeyValue> history,
@@ -72,14 +76,18 @@ record LastValid<T>(KeyValueStore kv, HistoryKeys keys, ConfigReader<T> reader) 
         Stream.concat(
             recorded.stream().map(valid -> valid.version().revision()),
             kept.stream().filter(isCurrent).map(KeyValue::modRevision));
-    List<Revision> listed =
-        keys.headIn(history).flatMap(HistoryHead::decode).stream()
-            .flatMap(head -> head.versions().stream())
-            .map(HistoryHead.Version::revision)
-            .toList();
-    return knownToHistory.map(rejected::intermediatePuts).noneMatch(listed::containsAll)
-        ? readIfPossible(keys.unprotected()).stream().filter(isCurrent).toList()
+    UnprotectedCopies copies = keys.unprotected();
+    return copies.areTrusted(history, cluster)
+            && copies.mayBeNewer(rejected, history, knownToHistory)
+        ? readIfPossible(copies.all()).stream().filter(isCurrent).toList()
         : List.of();
+  }
+
+  private Stream<ValidContent<T>> decode(List<KeyValue> copies, StoredValues rejected) {
+    return copies.stream()
+        .flatMap(stored -> KeptVersion.decode(stored.value()).stream())
+        .filter(version -> version.revision().isBefore(rejected.revision()))
+        .flatMap(version -> read(version.content(), version.revision()).stream());
   }
 
   private List<KeyValue> readIfPossible(KeyRange range) {
@@ -91,7 +99,7 @@ record LastValid<T>(KeyValueStore kv, HistoryKeys keys, ConfigReader<T> reader) 
   }
 
   /** The newest valid version that was recorded since the configuration was last empty. */
-  private Optional<ValidContent<T>> searchHistory(List<KeyValue> stored, StoredValues rejected) {
+  private Optional<ValidContent<T>> inHistory(List<KeyValue> stored, StoredValues rejected) {
     if (keys.headIn(stored)
         .flatMap(HistoryHead::decode)
         .filter(
@@ -122,12 +130,10 @@ record LastValid<T>(KeyValueStore kv, HistoryKeys keys, ConfigReader<T> reader) 
   }
 
   /**
-   * Steps back from put to put, and adds the first valid content to {@code found}. Empty content
-   * ends the search: every prefix was once empty, so that would always yield the defaults.
-   *
-   * @return false if the search ended early, at the last compaction or the step limit
+   * Steps back from put to put, until the content is valid. Empty content ends the search: every
+   * prefix was once empty, so that would always yield the defaults.
    */
-  private boolean searchRevisions(Revision from, Revision floor, List<ValidContent<T>> found) {
+  private Search<T> inRevisions(Revision from, Revision floor) {
     Revision at = from;
     try {
       // Two reads per put: at it, for values that were deleted later, and before it.
@@ -135,22 +141,19 @@ record LastValid<T>(KeyValueStore kv, HistoryKeys keys, ConfigReader<T> reader) 
         List<KeyValue> entries = entriesAt(at);
         ConfigContent content = ConfigContent.of(keys.prefix(), entries);
         if (content.isEmpty()) {
-          return true;
+          return new Search<>(Optional.empty(), true);
         }
         Optional<ValidContent<T>> valid = step == 0 ? Optional.empty() : read(content, at);
-        if (valid.isPresent()) {
-          return found.add(valid.get());
-        }
         Revision put = newestPut(entries);
         at = put.isBefore(at) ? put : Revision.of(put.value() - 1);
-        if (!at.isAfter(floor)) {
-          return true;
+        if (valid.isPresent() || !at.isAfter(floor)) {
+          return new Search<>(valid, true);
         }
       }
-      return false;
     } catch (StoreException e) {
-      return false;
+      // The earlier revisions are compacted.
     }
+    return new Search<>(Optional.empty(), false);
   }
 
   private List<KeyValue> entriesAt(Revision revision) {

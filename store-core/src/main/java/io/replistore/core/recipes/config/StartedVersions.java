@@ -2,7 +2,8 @@ package io.replistore.core.recipes.config;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyValue;
-import io.replistore.api.config.ConfigReader;
+import io.replistore.api.Revision;
+import io.replistore.api.config.ConfigValues;
 import io.replistore.api.config.ConfigVersion;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.StoreClosedException;
@@ -12,7 +13,10 @@ import io.replistore.api.kv.TxnRequest;
 import io.replistore.core.recipes.request.RecipeStore;
 import io.replistore.core.util.Futures;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,18 +33,25 @@ public final class StartedVersions<T> {
   private final Bytes withValues;
   private final Bytes withoutValues;
   private final ValidContent<T> starting;
+  private final StoredValues stored;
 
   /** Read in advance, because a start that has failed has closed the store. */
   private final Optional<KeptVersion> last;
 
-  StartedVersions(StoreConfig<T> view, RecipeStore store, String application, boolean isKept) {
+  StartedVersions(
+      StoreConfig<T> view,
+      ConfigState<T> state,
+      RecipeStore store,
+      String application,
+      boolean isKept) {
     HistoryKeys keys = new HistoryKeys(view.prefix());
     this.view = view;
     this.store = store;
     this.isKept = isKept;
     this.withValues = keys.started(application);
     this.withoutValues = keys.startedWithoutValues(application);
-    this.starting = view.valid().orElseThrow();
+    this.starting = state.valid().orElseThrow();
+    this.stored = state.stored();
     this.last = isKept ? read(withValues).or(() -> read(withoutValues)) : Optional.empty();
   }
 
@@ -62,25 +73,61 @@ public final class StartedVersions<T> {
     return starting.version();
   }
 
-  /** The last version that has started, unless {@code reader} rejects it. */
-  public Optional<ConfigVersion<T>> last(ConfigReader<T> reader) {
-    try {
-      return last.map(kept -> new ConfigVersion<>(kept.content().readBy(reader), kept.revision()));
-    } catch (RuntimeException e) {
-      return Optional.empty();
-    }
+  /** The values of {@link #starting}. */
+  public ConfigValues startingValues() {
+    return starting.content();
   }
 
-  /** Records that {@link #starting} has started. Blocks only if this member has caught up. */
-  public void onStarted() {
-    if (!isKept || last.filter(kept -> isStarting(kept.content())).isPresent()) {
+  /** The valid values that the view has now. */
+  public ConfigValues currentValues() {
+    return view.valid().orElse(starting).content();
+  }
+
+  /** When the value with that name was put, as of this start; zero if it is deleted. */
+  public Revision putAt(String name) {
+    return stored.modRevision(view.prefix().concat(Bytes.utf8(name)));
+  }
+
+  /** The values with which the application has last started. */
+  public Optional<ConfigVersion<ConfigValues>> last() {
+    return last.map(kept -> new ConfigVersion<>(kept.content(), kept.revision()));
+  }
+
+  /** {@code values}, except that each name that {@code fallsBack} is as in {@link #last}. */
+  public ConfigValues withFallbacks(ConfigValues values, Predicate<String> fallsBack) {
+    return mixed(values, fallsBack);
+  }
+
+  private ConfigContent mixed(ConfigValues values, Predicate<String> fallsBack) {
+    ConfigValues old = last.map(KeptVersion::content).orElse(ConfigContent.EMPTY);
+    TreeMap<Bytes, Bytes> mixed = new TreeMap<>();
+    for (String name : Stream.concat(values.names().stream(), old.names().stream()).toList()) {
+      (fallsBack.test(name) ? old : values)
+          .find(name)
+          .ifPresent(value -> mixed.put(Bytes.utf8(name), value));
+    }
+    return new ConfigContent(mixed);
+  }
+
+  /**
+   * Records that {@link #starting} has started, apart from the names that {@code fallsBack}. Blocks
+   * only if this member has caught up.
+   */
+  public void onStarted(Predicate<String> fallsBack) {
+    ConfigContent used = mixed(starting.content(), fallsBack);
+    if (!isKept || last.filter(kept -> kept.content().named().equals(used.named())).isPresent()) {
       return;
     }
+    boolean isStored = used.equals(mixed(starting.content(), name -> false));
+    Revision revision =
+        last.filter(kept -> !isStored)
+            .map(KeptVersion::revision)
+            .orElse(starting.version().revision());
     CompletableFuture<Void> ready = view.ready();
     boolean isCaughtUp = view.isLive();
     CompletableFuture<Void> saved =
         ready
-            .thenCompose(none -> save())
+            .thenCompose(none -> save(new KeptVersion(revision, Bytes.empty(), used)))
             .exceptionally(
                 failure -> {
                   Throwable cause = Futures.cause(failure);
@@ -98,14 +145,12 @@ public final class StartedVersions<T> {
     }
   }
 
-  private CompletableFuture<Void> save() {
+  private CompletableFuture<Void> save(KeptVersion kept) {
     // Outdated values may be the defaults of a new member, or a secret that has been erased.
     if (view.valid().filter(now -> isStarting(now.content())).isEmpty()) {
       return CompletableFuture.completedFuture(null);
     }
-    boolean isEmpty = starting.content().isEmpty();
-    KeptVersion kept =
-        new KeptVersion(starting.version().revision(), Bytes.empty(), starting.content());
+    boolean isEmpty = kept.content().isEmpty();
     return store
         .async()
         .txn(

@@ -35,6 +35,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -99,7 +100,7 @@ public final class StoreConfig<T> implements ConfigView<T> {
     this.options = options;
     this.reader = Objects.requireNonNull(reader, "reader");
     this.callbacks = context.async().threads();
-    this.lastValid = new LastValid<>(store.kv(), new HistoryKeys(prefix), reader);
+    this.lastValid = new LastValid<>(store.kv(), store.cluster(), new HistoryKeys(prefix), reader);
     this.monitored = RejectedConfigs.of(sessions);
     KeyRange range = KeyRange.prefix(prefix);
     StoredValues local = readLocal(store, range);
@@ -320,7 +321,6 @@ public final class StoreConfig<T> implements ConfigView<T> {
   }
 
   private void stopBackgroundWork() {
-
     unread.close();
     recorder.ifPresent(histories::close);
   }
@@ -341,10 +341,13 @@ public final class StoreConfig<T> implements ConfigView<T> {
 
   /** Why the view rejects the stored values, without these values. */
   Optional<String> reason() {
-    return Optional.ofNullable(tooLarge)
-        .map(rejection -> RejectionText.of(rejection.cause()))
-        .or(known::reason)
-        .or(() -> rejectionOfUse().map(why -> RejectionText.of(why.cause())));
+    Optional<String> ofReader =
+        Optional.ofNullable(tooLarge)
+            .map(rejection -> RejectionText.of(rejection.cause()))
+            .or(known::reason);
+    return Stream.of(ofReader, rejectionOfUse().map(why -> RejectionText.of(why.cause())))
+        .flatMap(Optional::stream)
+        .reduce((first, second) -> first + "; " + second);
   }
 
   Optional<ValidContent<T>> valid() {
@@ -360,6 +363,11 @@ public final class StoreConfig<T> implements ConfigView<T> {
   public void reportUse(
       ConfigVersion<T> version, boolean isBehind, @Nullable ConfigRejection rejection) {
     use = new Use<>(version, isBehind, rejection);
+  }
+
+  /** As {@link #rejected}, but a rejection by the reader does not hide that of the application. */
+  List<ConfigRejection> rejections() {
+    return Stream.of(rejected(), rejectionOfUse()).flatMap(Optional::stream).distinct().toList();
   }
 
   private Optional<ConfigRejection> rejectionOfUse() {
@@ -382,7 +390,7 @@ public final class StoreConfig<T> implements ConfigView<T> {
   /** Begins a start of {@code application}. The view must have a valid version. */
   public StartedVersions<T> startedVersions(String application) {
     return new StartedVersions<>(
-        this, scope, application, recorder.isPresent() && options.historyVersions() > 0);
+        this, known, scope, application, recorder.isPresent() && options.historyVersions() > 0);
   }
 
   public ReplicatedStore store() {

@@ -36,9 +36,12 @@ record ValidVersions(AsyncStore store, HistoryKeys keys) {
                 isDenial(failure) && !rejected.content().hasUnnamedValue()
                     ? keepAt(keys.prefix(), kept, rejected)
                     : CompletableFuture.failedFuture(failure))
-        // After a rollback, 0.5.0 would take a copy of older values for the last valid ones.
         .thenCompose(
-            done -> delete(keys.unprotected(), key -> !key.utf8().endsWith(name.utf8()), rejected));
+            done ->
+                delete(
+                    keys.unprotected().all(),
+                    UnprotectedCopies.differFrom(valid.content()),
+                    rejected));
   }
 
   private CompletableFuture<Void> keepAt(Bytes key, KeptVersion kept, StoredValues rejected) {
@@ -63,7 +66,7 @@ record ValidVersions(AsyncStore store, HistoryKeys keys) {
    */
   CompletableFuture<Void> release(StoredValues accepted) {
     return CompletableFuture.allOf(
-        Stream.of(keys.valid().all(), keys.unprotected(), KeyRange.single(keys.prefix()))
+        Stream.of(keys.valid().all(), keys.unprotected().all(), KeyRange.single(keys.prefix()))
             .map(range -> delete(range, key -> true, accepted))
             .toArray(CompletableFuture<?>[]::new));
   }

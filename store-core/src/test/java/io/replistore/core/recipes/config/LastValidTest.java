@@ -9,7 +9,10 @@ import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.StoreLimits;
 import io.replistore.api.cluster.Alarm;
+import io.replistore.api.cluster.Cluster;
+import io.replistore.api.cluster.RollbackWindow;
 import io.replistore.api.config.ConfigOptions;
+import io.replistore.api.config.ConfigReader;
 import io.replistore.api.config.ConfigView;
 import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.UnavailableException;
@@ -33,6 +36,8 @@ import org.junit.jupiter.api.Test;
 /** Which configuration is in effect while the stored one is rejected. */
 class LastValidTest {
   private static final HistoryKeys KEYS = new HistoryKeys(Bytes.utf8("/config/"));
+  private static final RollbackWindow WINDOW =
+      new RollbackWindow("0.4.0", Optional.empty(), List.of(), List.of());
 
   private final ManualTicker clock = new ManualTicker();
   private final ReplicatedStore store =
@@ -203,10 +208,14 @@ class LastValidTest {
               }
               return Proxies.call(store, method, args);
             });
+    return openOn(joining, Limits::read);
+  }
+
+  private ConfigView<Limits> openOn(ReplicatedStore proxy, ConfigReader<Limits> reader) {
     return new StoreConfig<>(
-        joining,
+        proxy,
         Bytes.utf8("/config/"),
-        Limits::read,
+        reader,
         ConfigOptions.DEFAULT,
         new Recipes.SharedSession(
             RecipeStores.of(store),
@@ -344,9 +353,9 @@ class LastValidTest {
     compact();
 
     assertThat(open(store).value().rate()).isEqualTo(7);
-    assertThat(store.kv().range(KEYS.unprotected()).count()).isOne();
+    assertThat(store.kv().range(KEYS.unprotected().all()).count()).isOne();
     put("rate", "8");
-    assertThat(store.kv().range(KEYS.unprotected()).count()).isZero();
+    assertThat(store.kv().range(KEYS.unprotected().all()).count()).isZero();
   }
 
   @Test
@@ -367,7 +376,7 @@ class LastValidTest {
     putUnprotectedCopy("0");
     compact();
 
-    assertThat(open(store).value().rate()).isEqualTo(5);
+    assertThat(openInRollbackWindow(Limits::read).value().rate()).isEqualTo(5);
   }
 
   /** A validated change as 0.4.0 makes it, which records no history. */
@@ -375,8 +384,7 @@ class LastValidTest {
     store.txn().then(Op.put("/config/rate", rate), Op.put("/config/", "")).commit();
   }
 
-  @Test
-  void copyOfAVersionThatTheHistoryHasMissed_isUsed_andThenKeptInTheHistory() {
+  private void putCopyOfAVersionThatTheHistoryHasMissed() {
     try (ConfigView<Limits> config = open(store)) {
       config.change(edit -> edit.put("rate", "5"));
       put("rate", "0");
@@ -385,10 +393,43 @@ class LastValidTest {
     put("rate", "0");
     putUnprotectedCopy("0");
     compact();
+  }
 
+  /** A view on a member whose cluster may have been rolled back to 0.4.0. */
+  private ConfigView<Limits> openInRollbackWindow(ConfigReader<Limits> reader) {
+    Cluster cluster =
+        Proxies.of(
+            Cluster.class,
+            store.cluster(),
+            (method, args) ->
+                method.getName().equals("rollbackWindow")
+                    ? Optional.of(WINDOW)
+                    : Proxies.call(store.cluster(), method, args));
+    return openOn(
+        Proxies.of(
+            ReplicatedStore.class,
+            store,
+            (method, args) ->
+                method.getReturnType() == Cluster.class
+                    ? cluster
+                    : Proxies.call(store, method, args)),
+        reader);
+  }
+
+  @Test
+  void copyOfAVersionThatTheHistoryHasMissed_inTheRollbackWindow_isUsed_andThenKeptInTheHistory() {
+    putCopyOfAVersionThatTheHistoryHasMissed();
+
+    assertThat(openInRollbackWindow(Limits::read).value().rate()).isEqualTo(7);
+    store.kv().delete(KEYS.unprotected().all());
     assertThat(open(store).value().rate()).isEqualTo(7);
-    store.kv().delete(KEYS.unprotected());
-    assertThat(open(store).value().rate()).isEqualTo(7);
+  }
+
+  @Test
+  void unprotectedCopy_noOldReleaseCanHaveWrittenIt_isIgnored() {
+    putCopyOfAVersionThatTheHistoryHasMissed();
+
+    assertThat(open(store).value().rate()).isEqualTo(5);
   }
 
   @Test
@@ -401,7 +442,7 @@ class LastValidTest {
     putUnprotectedCopy("0");
     compact();
 
-    assertThat(open(store).value().rate()).isEqualTo(5);
+    assertThat(openInRollbackWindow(Limits::read).value().rate()).isEqualTo(5);
   }
 
   @Test
@@ -415,7 +456,7 @@ class LastValidTest {
     putUnprotectedCopy("0");
     compact();
 
-    assertThat(open(store).value().rate()).isEqualTo(5);
+    assertThat(openInRollbackWindow(Limits::read).value().rate()).isEqualTo(5);
   }
 
   @Test
@@ -428,7 +469,8 @@ class LastValidTest {
     putUnprotectedCopy("3000");
     compact();
 
-    assertThat(openAccepting(100).value().rate()).isEqualTo(5);
+    ConfigReader<Limits> strict = values -> new Limits(values.integer("rate", 1), 100, "fast");
+    assertThat(openInRollbackWindow(strict).value().rate()).isEqualTo(5);
   }
 
   @Test
@@ -438,6 +480,6 @@ class LastValidTest {
     put("rate", "-1");
 
     assertThat(open(store).value().rate()).isEqualTo(8);
-    assertThat(store.kv().range(KEYS.unprotected()).count()).isZero();
+    assertThat(store.kv().range(KEYS.unprotected().all()).count()).isZero();
   }
 }

@@ -6,7 +6,6 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.admin.ConfigChange;
 import io.replistore.api.config.ConfigReader;
-import io.replistore.api.config.ConfigVersion;
 import io.replistore.api.config.ConfigView;
 import io.replistore.core.recipes.config.StartedVersions;
 import io.replistore.core.recipes.config.StoreConfig;
@@ -49,12 +48,12 @@ final class ConfigIncidents {
   void failStart() {
     operator.redeploy(config -> {});
     StartedVersions<Integer> first = beginStart(1);
-    assertThat(first.last(RATE)).isEmpty();
-    operator.on(member, store -> first.onStarted());
+    assertThat(first.last()).isEmpty();
+    operator.on(member, store -> first.onStarted(name -> false));
     assertThat(beginStart(2).starting().value()).isEqualTo(2);
     member.kill();
     operator.cluster.awaitHealthy();
-    assertThat(beginStart(2).last(RATE).map(ConfigVersion::value)).contains(1);
+    assertThat(beginStart(2).last().map(last -> RATE.read(last.value()))).contains(1);
   }
 
   /** As the Spring Boot starter does. */

@@ -1,0 +1,56 @@
+package io.replistore.core.recipes.config;
+
+import io.replistore.api.Bytes;
+import io.replistore.api.KeyRange;
+import io.replistore.api.KeyValue;
+import io.replistore.api.Revision;
+import io.replistore.api.cluster.Cluster;
+import io.replistore.core.recipes.session.RecipeKind;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The last valid values as releases up to 0.5.0 keep them, under {@code /coordination/config/}.
+ * Most clients may write these keys, so a copy counts only where one of those releases can have run
+ * last: in their backups, and after an upgrade from them.
+ */
+record UnprotectedCopies(HistoryKeys keys) {
+  KeyRange all() {
+    return RecipeKind.CONFIG.keys(keys.name()).all();
+  }
+
+  /**
+   * Whether an old release may have written a copy. 0.5.0 always begins a binary history. 0.4.0
+   * records none, so it can also have followed a text history, but only in the rollback window.
+   *
+   * @param history the configuration's history
+   */
+  boolean areTrusted(List<KeyValue> history, Cluster cluster) {
+    Bytes textHead = keys.head(Fields.Layout.TEXT);
+    return keys.headIn(history).filter(head -> head.key().equals(textHead)).isEmpty()
+        || cluster.rollbackWindow().isPresent();
+  }
+
+  /**
+   * Whether the history lacks a put after the versions that it knows to be valid. That happens
+   * while no view is open. Otherwise no copy can be newer than these versions.
+   */
+  boolean mayBeNewer(StoredValues rejected, List<KeyValue> history, Stream<Revision> known) {
+    List<Revision> listed =
+        keys.headIn(history).flatMap(HistoryHead::decode).stream()
+            .flatMap(head -> head.versions().stream())
+            .map(HistoryHead.Version::revision)
+            .toList();
+    return known.map(rejected::intermediatePuts).noneMatch(listed::containsAll);
+  }
+
+  /**
+   * Tests for the copies of other values than {@code valid}. After a rollback, 0.5.0 would take
+   * such a copy for the last valid values.
+   */
+  static Predicate<Bytes> differFrom(ConfigContent valid) {
+    String name = KeptVersion.digest(valid).utf8();
+    return key -> !key.utf8().endsWith(name);
+  }
+}
