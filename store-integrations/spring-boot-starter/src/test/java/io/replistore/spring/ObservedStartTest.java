@@ -12,14 +12,19 @@ import io.replistore.api.cluster.Alarm;
 import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.BeanCreationException;
 import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.Environment;
 import org.springframework.scheduling.annotation.EnableScheduling;
@@ -83,7 +88,7 @@ class ObservedStartTest extends StoredPropertiesFixture {
     "days,1;15",
     "threads,-4711"
   })
-  void valueFailsTheStart_nextStartUsesTheLastVersionThatStarted(String name, String value) {
+  void valueFailsTheStart_nextStartUsesItsValueOfTheLastStart(String name, String value) {
     store.kv().put("/app/report/title", "sales");
     start().close();
     store.kv().put("/app/report/" + name, value);
@@ -92,6 +97,7 @@ class ObservedStartTest extends StoredPropertiesFixture {
 
     try (var context = start()) {
       put(context, "other", "1");
+      assertThat(context.getEnvironment().getProperty("other")).isEqualTo("1");
       assertThat(context.getBean(Report.class).title()).isEqualTo("sales");
       assertThat(store.status().alarms()).contains(Alarm.CONFIG_REJECTED);
       assertThat(status().rejection().orElseThrow().replace(directory.toString(), ""))
@@ -103,7 +109,7 @@ class ObservedStartTest extends StoredPropertiesFixture {
       store.kv().delete("/app/report/" + name);
       awaitApplied(context);
       assertThat(store.status().alarms()).isEmpty();
-      assertThat(context.getEnvironment().getProperty("other")).isEqualTo("1");
+      assertThat(health(context).details().toString()).doesNotContain("other");
     }
   }
 
@@ -137,12 +143,65 @@ class ObservedStartTest extends StoredPropertiesFixture {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"--fault=state", "--fault=io", "--report.threads=0"})
+  @ValueSource(strings = {"--fault=io", "--report.threads=0"})
   void startFailsForAnotherReason_nextStartUsesTheStoredValues(String fault) {
     start().close();
     store.kv().put("/app/report/title", "sales");
     failToStart(fault);
     assertStartsWithStoredValues();
+  }
+
+  @Test
+  void outageWithoutItsType_selectsAnOldValue_whichTheAlarmNames() {
+    start().close();
+    store.kv().put("/app/report/title", "sales");
+    failToStart("--fault=state");
+
+    try (var context = start()) {
+      assertThat(context.getBean(Report.class).title()).isEqualTo("none");
+      assertThat(status().rejection().orElseThrow()).contains("[report.title]");
+    }
+  }
+
+  @Test
+  void laterChangeOfTheSameBeanIsGood_itFollowsTheStore_alsoWhileAnotherValueIsInvalid() {
+    start().close();
+    store.kv().put("/app/report/threads", "0");
+    store.kv().put("/app/report/title", "sales");
+    failToStart();
+    failToStart(); // The latest change falls back first.
+
+    try (var context = start()) {
+      assertThat(context.getBean(Report.class).title()).isEqualTo("sales");
+      put(context, "logging/level/example", "LOUD");
+      assertThat(status().rejection().orElseThrow()).contains("[report.threads]", "logging");
+    }
+    store.kv().delete("/app/logging/level/example");
+    store.kv().put("/app/report/title", "returns");
+    start().close();
+  }
+
+  @Test
+  @ExtendWith(OutputCaptureExtension.class)
+  void startFails_logNamesTheChangedPropertiesWithoutValues(CapturedOutput output) {
+    start().close();
+    store.kv().put("/app/report/title", "secret-title");
+    failToStart("--fault=io");
+
+    assertThat(output.getAll())
+        .contains("--NAME=VALUE", "changed=[report.title] fallbacksOfNextStart=[]")
+        .doesNotContain("secret-title");
+  }
+
+  @Test
+  void recordOfRelease060_selectsItsProperties() throws IOException {
+    start().close();
+    store.kv().put("/app/report/zone", "CEST");
+    failToStart();
+    Path record = directory.resolve("FAILED_START");
+    Files.writeString(record, Files.readString(record).replaceFirst(" .*", ""));
+
+    start().close();
   }
 
   @Test

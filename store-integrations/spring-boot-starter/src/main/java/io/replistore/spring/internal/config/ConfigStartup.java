@@ -51,7 +51,10 @@ final class ConfigStartup {
   private static final Duration WITH_DATA_MAX = Duration.ofSeconds(5);
 
   /** A member may never catch up, and its health is only visible once the application runs. */
-  private static final Duration STALLED_MAX = Duration.ofMinutes(5);
+  private static final Duration STALLED_MAX = Duration.ofSeconds(30);
+
+  /** Checking and loading a snapshot shows no progress, and can take as long as its transfer. */
+  private static final Duration STALLED_AFTER_TRANSFER_MAX = Duration.ofMinutes(5);
 
   private final ConfigOptions options;
   private final Duration timeout;
@@ -75,10 +78,6 @@ final class ConfigStartup {
     CorrectableException(String context, RuntimeException cause) {
       super(context + ": " + cause.getMessage(), cause);
     }
-  }
-
-  <T> ConfigView<T> open(Coordination coordination, String prefix, ConfigReader<T> reader) {
-    return open(coordination, prefix, reader, () -> false, false);
   }
 
   /**
@@ -159,12 +158,13 @@ final class ConfigStartup {
 
   /**
    * Waits for {@code limit} without a quorum, and with one until {@code progress} has not changed
-   * for {@code stalledMax}.
+   * for {@code stalledMax}, or for as long as it had been changing.
    */
   static void await(
       Future<?> ready, Cluster cluster, LongSupplier progress, Duration limit, Duration stalledMax)
       throws InterruptedException, ExecutionException, TimeoutException {
-    long quorumNanos = System.nanoTime();
+    long beginNanos = System.nanoTime();
+    long quorumNanos = beginNanos;
     long progressNanos = quorumNanos;
     long reached = progress.getAsLong();
     long logNanos = quorumNanos;
@@ -188,7 +188,9 @@ final class ConfigStartup {
           reached = position;
           progressNanos = now;
         }
-        if (hasQuorum && now - progressNanos < stalledMax.toNanos()) {
+        long transferNanos =
+            Math.min(progressNanos - beginNanos, STALLED_AFTER_TRANSFER_MAX.toNanos());
+        if (hasQuorum && now - progressNanos < Math.max(stalledMax.toNanos(), transferNanos)) {
           quorumNanos = now;
         } else if (now - quorumNanos >= limit.toNanos()) {
           throw e;
@@ -201,12 +203,10 @@ final class ConfigStartup {
     }
   }
 
-  /**
-   * Changes with each applied write, and with each 16 MiB of a snapshot, but not with heartbeats.
-   */
+  /** Changes with each applied write, and with each MiB of a snapshot, but not with heartbeats. */
   private static long progressOf(ReplicatedStore member) {
     return member.status().revision().value()
-        + (member.monitoring().peerTraffic().receivedBytes() >> 24);
+        + (member.monitoring().peerTraffic().receivedBytes() >> 20);
   }
 
   private boolean awaitReady(ConfigView<?> view, boolean isUsable, boolean needsCurrent) {

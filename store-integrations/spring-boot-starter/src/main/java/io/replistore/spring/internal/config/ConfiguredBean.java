@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.support.RootBeanDefinition;
@@ -19,6 +20,8 @@ import org.springframework.util.function.SingletonSupplier;
 
 /** The properties that a bean receives when it is created, as far as its annotations show. */
 final class ConfiguredBean {
+  private static final Pattern SHARED_TYPE = Pattern.compile("(java|org\\.springframework)\\..*");
+
   private final String name;
   private final Class<?> type;
   private final RootBeanDefinition definition;
@@ -72,14 +75,30 @@ final class ConfiguredBean {
     return prefix != null && prefix.isAncestorOf(StoredInputs.relaxed(property));
   }
 
-  /** Whether {@code other} is a properties class that its constructor or factory method takes. */
-  boolean isCreatedFrom(ConfiguredBean other) {
+  /** Whether {@code other} is a properties class that it is created from, or has a field for. */
+  boolean takes(ConfiguredBean other) {
     Method factory = definition.getResolvedFactoryMethod();
-    Executable[] creators =
-        factory != null ? new Method[] {factory} : type.getDeclaredConstructors();
-    return other.prefix != null
-        && Stream.of(creators)
-            .anyMatch(one -> List.of(one.getParameterTypes()).contains(other.type));
+    try {
+      Executable[] creators =
+          factory != null ? new Method[] {factory} : type.getDeclaredConstructors();
+      return other.prefix != null
+          && (Stream.of(creators)
+                  .anyMatch(one -> List.of(one.getParameterTypes()).contains(other.type))
+              || ReflectionUtils.findField(type, null, other.type) != null);
+    } catch (IllegalStateException | LinkageError e) {
+      return false; // The class refers to an optional dependency that is absent.
+    }
+  }
+
+  /** Whether {@code frame} is in its class, or in its factory method or a lambda of that method. */
+  boolean owns(StackTraceElement frame) {
+    Method factory = definition.getResolvedFactoryMethod();
+    if (factory != null && factory.getDeclaringClass().getName().equals(frame.getClassName())) {
+      return ("$" + frame.getMethodName() + "$").contains("$" + factory.getName() + "$");
+    }
+    // Many beans share the classes of the JDK and of Spring.
+    return type.getName().equals(frame.getClassName())
+        && !SHARED_TYPE.matcher(type.getName()).matches();
   }
 
   /**

@@ -1,15 +1,19 @@
 package io.replistore.spring.internal.config;
 
+import io.replistore.api.Revision;
+import io.replistore.api.config.ConfigValues;
 import io.replistore.api.config.ConfigVersion;
 import io.replistore.core.recipes.config.RejectionText;
 import io.replistore.core.recipes.config.StartedVersions;
 import io.replistore.core.recipes.config.StoreConfig;
 import io.replistore.spring.internal.properties.PropertyReader;
 import io.replistore.spring.internal.properties.ReplistoreProperties;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.event.ApplicationFailedEvent;
@@ -17,21 +21,34 @@ import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.core.env.Environment;
 
-/** Records how a start ends, and after a failed one selects the last version that started. */
+/**
+ * Records how a start ends. After a failed one, it selects the properties that keep their values of
+ * the last successful start. Thread-safe.
+ */
 final class ObservedStart implements ApplicationListener<ApplicationEvent> {
   private static final Logger log = LoggerFactory.getLogger(ObservedStart.class);
 
+  private static final String PROBE = "replistore-lookups";
+
   private final ConfigurableApplicationContext context;
+  private final StorePropertiesReader reader;
   private final StartedVersions<Map<String, Object>> versions;
   private final FailedStart failed;
-  private final ConfigVersion<Map<String, Object>> stored;
 
-  /** The properties that have failed the previous start. */
-  private final List<String> suspects;
+  /** The stored properties at the beginning of this start. */
+  private final Map<String, Object> starting;
 
-  private final Optional<ConfigVersion<Map<String, Object>>> fallback;
+  /** The properties that differ from the last successful start, the latest change first. */
+  private final List<String> changed;
+
+  private final Receivers receivers;
+  private final FallbackSearch search;
+
+  /** Those that the search has selected, until their stored values change. */
+  private final Set<String> fallbacks = new ConcurrentSkipListSet<>();
 
   ObservedStart(
       ConfigurableApplicationContext context,
@@ -41,69 +58,142 @@ final class ObservedStart implements ApplicationListener<ApplicationEvent> {
     String application =
         PropertyReader.text(environment, "spring.application.name").orElse("application");
     this.context = context;
+    this.reader = reader;
     this.versions = view.startedVersions(application);
-    this.stored = versions.starting();
+    this.starting = properties(versions.startingValues());
+    this.changed = versions.last().map(last -> changedSince(last.value())).orElse(List.of());
+    this.receivers = new Receivers(reader.beans(), changed);
     this.failed =
         new FailedStart(
             reader,
             context.getBean(ReplistoreProperties.class).dataDirectory(),
             application + view.prefix().utf8(),
             PropertyReader.text(environment, "spring.application.version").orElse(""));
-    this.suspects = failed.read(stored.value());
-    // The values are not to blame if another instance has started with them.
-    this.fallback =
-        suspects.isEmpty()
-            ? Optional.empty()
-            : versions.last(reader).filter(last -> !hasSuspects(last));
-    fallback.ifPresent(
-        last ->
-            log.warn(
-                "configuration rejected; that of revision {} is in effect prefix={} reason={}",
-                last.revision(),
-                view.prefix(),
-                reason()));
+    this.search = failed.read(starting);
+    // A value is not to blame if another instance has started with it.
+    search.selected().stream().filter(changed::contains).forEach(fallbacks::add);
+    if (!fallbacks.isEmpty()) {
+      log.warn("stored properties fall back prefix={} reason={}", view.prefix(), reason());
+    }
+  }
+
+  private static Map<String, Object> properties(ConfigValues values) {
+    return new StoredProperties("", values, "").asMap();
+  }
+
+  /** Deleted keys come last, because the store does not know when they were deleted. */
+  private List<String> changedSince(ConfigValues last) {
+    Map<String, Revision> puts = new HashMap<>();
+    versions
+        .startingValues()
+        .names()
+        .forEach(name -> puts.put(StoredProperties.dotted(name), versions.putAt(name)));
+    Map<String, Object> before = properties(last);
+    if (before.equals(starting)) {
+      return List.of();
+    }
+    return reader.inputs(starting).differences(reader.inputs(before)).stream()
+        .sorted(
+            Comparator.comparing((String name) -> puts.getOrDefault(name, Revision.ZERO))
+                .reversed())
+        .toList();
   }
 
   /** The version that this start has found in the store. */
   ConfigVersion<Map<String, Object>> stored() {
-    return stored;
+    return versions.starting();
   }
 
-  /** What to use instead of {@code version}, if that has the values that failed a start. */
-  Optional<ConfigVersion<Map<String, Object>>> replacement(
-      ConfigVersion<Map<String, Object>> version) {
-    return fallback.filter(unused -> hasSuspects(version));
+  /** Observes the start from now on. */
+  void begin() {
+    context.addApplicationListener(this);
+    if (!changed.isEmpty()) {
+      context
+          .getEnvironment()
+          .getPropertySources()
+          .addFirst(new LookupProbe(PROBE, receivers::onLookup));
+    }
   }
 
-  private boolean hasSuspects(ConfigVersion<Map<String, Object>> version) {
-    return suspects.stream()
-        .allMatch(name -> Objects.equals(version.value().get(name), stored.value().get(name)));
+  /** {@code stored}, which is the view's version, with the old values of the fallbacks. */
+  ConfigVersion<Map<String, Object>> withFallbacks(ConfigVersion<Map<String, Object>> stored) {
+    if (fallbacks.isEmpty()) {
+      return stored;
+    }
+    ConfigValues values = versions.currentValues();
+    Map<String, Object> now = properties(values);
+    fallbacks.removeIf(name -> !spellings(now, name).equals(spellings(starting, name)));
+    if (fallbacks.isEmpty()) {
+      return stored;
+    }
+    ConfigValues mixed = versions.withFallbacks(values, this::fallsBack);
+    Revision revision = versions.last().orElseThrow().revision();
+    try {
+      return new ConfigVersion<>(reader.read(mixed), revision);
+    } catch (RuntimeException e) {
+      return new ConfigVersion<>(
+          properties(mixed), revision); // The bean's failure names more suspects.
+    }
+  }
+
+  private static Map<String, Object> spellings(Map<String, Object> properties, String name) {
+    Map<String, Object> found = new HashMap<>(properties);
+    found.keySet().removeIf(other -> !isSame(name, other));
+    return found;
+  }
+
+  private static boolean isSame(String first, String second) {
+    return StoredInputs.relaxed(first).equals(StoredInputs.relaxed(second));
+  }
+
+  private boolean fallsBack(String storedName) {
+    return fallbacks.stream().anyMatch(name -> isSame(name, StoredProperties.dotted(storedName)));
+  }
+
+  /** The properties that have old values. */
+  Set<String> fallbacks() {
+    return Set.copyOf(fallbacks);
   }
 
   String reason() {
     return RejectionText.of(
         "a start has failed with the stored "
-            + suspects
-            + "; correct the values, or to try them again, delete "
+            + fallbacks
+            + ", so these properties have their values of the last successful start; correct them, or to try them again, delete "
             + failed.file()
             + " and restart");
   }
 
   @Override
   public void onApplicationEvent(ApplicationEvent event) {
-    if (event instanceof ApplicationReadyEvent ready
-        && context.equals(ready.getApplicationContext())
-        && fallback.isEmpty()) {
-      failed.forget();
-      versions.onStarted();
+    if (event instanceof ContextRefreshedEvent refreshed
+        && context.equals(refreshed.getApplicationContext())) {
+      context.getEnvironment().getPropertySources().remove(PROBE);
+    } else if (event instanceof ApplicationReadyEvent ready
+        && context.equals(ready.getApplicationContext())) {
+      onStarted();
     } else if (event instanceof ApplicationFailedEvent end
         && context.equals(end.getApplicationContext())) {
-      failed.forget(); // if the fallback has failed too, the cause is another one
-      if (fallback.isEmpty()) {
-        versions
-            .last(values -> new StoredProperties("", values, "").asMap())
-            .ifPresent(last -> failed.record(end.getException(), stored.value(), last.value()));
-      }
+      context.getEnvironment().getPropertySources().remove(PROBE);
+      onFailed(end.getException());
+    }
+  }
+
+  private void onStarted() {
+    boolean hasFallbacks = search.selected().stream().anyMatch(changed::contains);
+    failed.save(hasFallbacks ? search.confirmed() : FallbackSearch.NONE, starting);
+    versions.onStarted(this::fallsBack);
+  }
+
+  private void onFailed(Throwable failure) {
+    FallbackSearch next =
+        search.after(Suspects.of(failure, changed, reader.inputs(starting), receivers));
+    boolean isSaved = failed.save(next, starting);
+    if (!changed.isEmpty()) {
+      log.error(
+          "the start has failed, and stored properties have changed since the last successful one; correct a wrong value through a running instance, or override it with --NAME=VALUE or an environment variable changed={} fallbacksOfNextStart={}",
+          RejectionText.of(changed.toString()),
+          RejectionText.of((isSaved ? next.selected() : search.selected()).toString()));
     }
   }
 }

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.context.ConfigurableApplicationContext;
 
@@ -82,9 +83,13 @@ final class StaleProperties {
     values.entrySet().removeIf(old -> old.getValue().equals(now.value(old.getKey())));
   }
 
-  /** Call when an instance that had to start with other values has applied the stored ones. */
-  void onCaughtUp(StoredInputs started, StoredInputs stored) {
-    stored.differences(started).forEach(name -> missed.put(name, started.value(name)));
+  /**
+   * Call when an instance that had to start with other values of {@code names} has the stored ones.
+   */
+  void onMissed(Predicate<String> names, StoredInputs started, StoredInputs stored) {
+    stored.differences(started).stream()
+        .filter(names)
+        .forEach(name -> missed.put(name, started.value(name)));
     untraced.addAll(missed.keySet());
     untraced.removeIf(StaleProperties::isLogLevel);
     beans.forEach(bean -> untraced.removeIf(bean.uses(stored)));

@@ -8,6 +8,7 @@ import io.replistore.api.config.ConfigView;
 import io.replistore.core.recipes.config.RejectionText;
 import io.replistore.core.recipes.config.StoreConfig;
 import io.replistore.spring.StorePropertiesChanged;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,7 +53,7 @@ public final class StorePropertySource
   @GuardedBy("this")
   private final StaleProperties stale;
 
-  /** Set while it replaces the stored values. */
+  /** Null if no valid values were known at the start. */
   @GuardedBy("this")
   private @Nullable ObservedStart start;
 
@@ -64,7 +65,7 @@ public final class StorePropertySource
   @GuardedBy("this")
   private ConfigVersion<Map<String, Object>> inEffect = applied;
 
-  /** What the beans were created with, until the cluster's values are known and valid. */
+  /** What the beans were created with, until the cluster's values are known. */
   @GuardedBy("this")
   private @Nullable Map<String, Object> provisional;
 
@@ -106,11 +107,11 @@ public final class StorePropertySource
     if (found.isPresent() && view instanceof StoreConfig<Map<String, Object>> config) {
       start = new ObservedStart(context, config, reader);
       found = Optional.of(start.stored());
-      context.addApplicationListener(start);
+      start.begin();
     }
     ConfigVersion<Map<String, Object>> stored = found.orElse(applied);
     updateEnvironment(stored);
-    provisional = isCurrent && applied.equals(stored) ? null : applied.value();
+    provisional = isCurrent ? null : applied.value();
     report(stored);
   }
 
@@ -131,13 +132,18 @@ public final class StorePropertySource
     boolean isCurrent = isCurrent();
     Map<String, Object> before = applied.value();
     ConfigVersion<Map<String, Object>> stored = ConfigStartup.current(view).orElse(applied);
+    Set<String> corrected = new HashSet<>(fallbacks());
     Set<String> changed = updateEnvironment(stored);
+    corrected.removeAll(fallbacks());
     if (!changed.isEmpty()) {
-      stale.refresh(changed, reader.inputs(before), reader.inputs(applied.value()));
+      StoredInputs old = reader.inputs(before);
+      StoredInputs now = reader.inputs(applied.value());
+      stale.refresh(changed, old, now);
+      stale.onMissed(corrected::contains, old, now);
     }
-    if (provisional != null && isCurrent && applied.equals(stored)) {
-      if (!provisional.equals(stored.value())) {
-        stale.onCaughtUp(reader.inputs(provisional), reader.inputs(stored.value()));
+    if (provisional != null && isCurrent) {
+      if (!provisional.equals(applied.value())) {
+        stale.onMissed(name -> true, reader.inputs(provisional), reader.inputs(applied.value()));
       }
       provisional = null;
     }
@@ -147,14 +153,16 @@ public final class StorePropertySource
     }
   }
 
+  @GuardedBy("this")
+  private Set<String> fallbacks() {
+    return start == null ? Set.of() : start.fallbacks();
+  }
+
   /** Returns the names of the properties that have changed. */
   @GuardedBy("this")
   private Set<String> updateEnvironment(ConfigVersion<Map<String, Object>> stored) {
     Map<String, Object> before = applied.value();
-    applied = start == null ? stored : start.replacement(stored).orElse(stored);
-    if (applied.equals(stored)) {
-      start = null;
-    }
+    applied = start == null ? stored : start.withFallbacks(stored);
     Map<String, Object> after = applied.value();
     Set<String> changed = StoredInputs.changedNames(before, after);
     if (!changed.isEmpty()) {
@@ -182,7 +190,7 @@ public final class StorePropertySource
       config.reportUse(
           inEffect,
           !now.names().isEmpty(),
-          start == null || applied.equals(stored)
+          start == null || fallbacks().isEmpty()
               ? null
               : new ConfigRejection(
                   stored.revision(), new IllegalArgumentException(start.reason())));

@@ -102,7 +102,7 @@ final class StoredProperties {
   }
 
   /** Replaces slashes with dots, except in the brackets around a map key. */
-  private static String dotted(String name) {
+  static String dotted(String name) {
     return StringUtils.trimLeadingCharacter(name, '/').replaceAll("/(?![^\\[]*])", ".");
   }
 

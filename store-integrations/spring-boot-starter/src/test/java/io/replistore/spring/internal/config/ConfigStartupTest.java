@@ -90,6 +90,26 @@ class ConfigStartupTest {
     assertThat(ready).isDone();
   }
 
+  @Test
+  void await_afterATransfer_waitsAboutAsLongForItsInstallation() {
+    AtomicLong polls = new AtomicLong();
+    try (ReplicatedStore store = InMemoryStore.create()) {
+      LongSupplier progress = () -> Math.min(polls.incrementAndGet(), 4);
+
+      assertThatThrownBy(
+              () ->
+                  ConfigStartup.await(
+                      new CompletableFuture<>(),
+                      store.cluster(),
+                      progress,
+                      Duration.ZERO,
+                      Duration.ZERO))
+          .isInstanceOf(TimeoutException.class);
+    }
+
+    assertThat(polls).hasValueGreaterThan(4);
+  }
+
   /** Failing would keep the member from ever learning that the value has been corrected. */
   @Test
   void open_invalidLocalDataAndNoQuorum_startsAndCatchesUp() {
@@ -100,7 +120,7 @@ class ConfigStartupTest {
 
       ConfigView<Integer> view =
           new ConfigStartup(Duration.ofMillis(10), true, false, ConfigOptions.DEFAULT)
-              .open(member.store().coordination(), "/c/", RATE);
+              .open(member.store().coordination(), "/c/", RATE, () -> false, false);
 
       assertThatThrownBy(view::value).isInstanceOf(UnavailableException.class);
       cluster.network().heal();

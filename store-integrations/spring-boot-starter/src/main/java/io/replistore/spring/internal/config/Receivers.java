@@ -1,0 +1,80 @@
+package io.replistore.spring.internal.config;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.springframework.beans.factory.BeanCreationException;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+
+/**
+ * Which beans receive the changed properties during a start: by their annotations, through a
+ * properties class, or by reading the {@code Environment}. Thread-safe.
+ */
+final class Receivers {
+  /** Below such a frame, a stack belongs to another bean or to the application's start. */
+  private static final Pattern CONTAINER =
+      Pattern.compile(
+          "org\\.springframework\\.(beans\\.factory|context\\.(support|event))\\..*|org\\.springframework\\.boot\\.SpringApplication");
+
+  private final List<ConfiguredBean> beans;
+
+  /** The code that has looked each changed property up. */
+  private final Map<ConfigurationPropertyName, Set<StackTraceElement>> lookups = new HashMap<>();
+
+  Receivers(List<ConfiguredBean> beans, List<String> changed) {
+    this.beans = beans;
+    changed.forEach(name -> lookups.put(StoredInputs.relaxed(name), ConcurrentHashMap.newKeySet()));
+  }
+
+  void onLookup(String property) {
+    Set<StackTraceElement> readers = lookups.get(StoredInputs.relaxed(property));
+    if (readers != null) {
+      readers.addAll(ownFrames(new Throwable()));
+    }
+  }
+
+  /** Tests whether a bean that has failed with {@code causes} receives a changed property. */
+  Predicate<String> ofFailedBeans(List<Throwable> causes, StoredInputs inputs) {
+    Optional<String> created =
+        causes.stream()
+            .flatMap(
+                cause ->
+                    Stream.ofNullable(
+                        cause instanceof BeanCreationException creation
+                            ? creation.getBeanName()
+                            : null))
+            .reduce((outer, inner) -> inner);
+    // No exception has the bean's name if its life cycle, a runner or a listener fails.
+    List<StackTraceElement> thrown =
+        causes.stream().flatMap(cause -> ownFrames(cause).stream()).toList();
+    return beans.stream()
+        .filter(
+            bean ->
+                created.equals(Optional.of(bean.name())) || thrown.stream().anyMatch(bean::owns))
+        .map(bean -> receivedBy(bean, inputs))
+        .reduce(property -> false, Predicate::or);
+  }
+
+  private Predicate<String> receivedBy(ConfiguredBean bean, StoredInputs inputs) {
+    return beans.stream()
+        .filter(one -> one.equals(bean) || bean.takes(one))
+        .map(one -> one.uses(inputs))
+        .reduce(property -> readersOf(property).stream().anyMatch(bean::owns), Predicate::or);
+  }
+
+  private Set<StackTraceElement> readersOf(String property) {
+    return lookups.getOrDefault(StoredInputs.relaxed(property), Set.of());
+  }
+
+  private static List<StackTraceElement> ownFrames(Throwable thrown) {
+    return Stream.of(thrown.getStackTrace())
+        .takeWhile(frame -> !CONTAINER.matcher(frame.getClassName()).matches())
+        .toList();
+  }
+}

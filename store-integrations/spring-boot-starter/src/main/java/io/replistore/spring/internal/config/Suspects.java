@@ -1,0 +1,118 @@
+package io.replistore.spring.internal.config;
+
+import io.replistore.api.error.UnavailableException;
+import java.io.FileNotFoundException;
+import java.io.IOException;
+import java.io.UnsupportedEncodingException;
+import java.net.MalformedURLException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.FileSystemException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.TimeoutException;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.springframework.beans.factory.BeanCreationException;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+
+/**
+ * The changed properties that may have failed a start, each list with the latest change first. An
+ * exception counts by its type, its stack trace and the names and values in its message, but not by
+ * its wording.
+ *
+ * @param named those that the error names, or whose value it quotes
+ * @param received those that the failed bean receives
+ */
+record Suspects(List<String> named, List<String> received) {
+  static final Suspects NONE = new Suspects(List.of(), List.of());
+
+  private static final int CAUSES_MAX = 100;
+
+  /** By name, because the application may lack some of them. */
+  private static final Set<String> OUTAGES =
+      Set.of(
+          IOException.class.getName(),
+          TimeoutException.class.getName(),
+          InterruptedException.class.getName(),
+          UnavailableException.class.getName(),
+          VirtualMachineError.class.getName(),
+          "java.sql.SQLException");
+
+  /** The subclasses of an outage's type that are about a value. */
+  private static final Set<String> BAD_VALUES =
+      Set.of(
+          MalformedURLException.class.getName(),
+          FileNotFoundException.class.getName(),
+          FileSystemException.class.getName(),
+          UnsupportedEncodingException.class.getName(),
+          CharacterCodingException.class.getName(),
+          "com.fasterxml.jackson.core.JsonProcessingException");
+
+  private static final Pattern DOTTED_NAME =
+      Pattern.compile("[\\w-]++(?:\\.[\\w-]++|\\[[^]\\s]++])++");
+
+  /** A shorter text can be in a message by chance. */
+  private static final int QUOTED_CHARS_MIN = 4;
+
+  private static final int UNQUOTED_CHARS_MIN = 8;
+
+  /**
+   * @param changed the properties that differ from the last successful start, the latest first
+   * @param stored the values that the store has for them
+   */
+  static Suspects of(
+      Throwable failure, List<String> changed, StoredInputs stored, Receivers receivers) {
+    List<Throwable> causes =
+        Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(CAUSES_MAX).toList();
+    if (causes.stream().anyMatch(Suspects::isOutage)) {
+      return NONE;
+    }
+    // Spring's own wrappers name every bean on the way.
+    String text =
+        causes.stream()
+            .filter(cause -> !(cause instanceof BeanCreationException) || cause.getCause() == null)
+            .map(cause -> String.valueOf(cause.getMessage()))
+            .collect(Collectors.joining("\n"));
+    Set<ConfigurationPropertyName> names =
+        DOTTED_NAME
+            .matcher(text)
+            .results()
+            .map(match -> StoredInputs.relaxed(match.group()))
+            .collect(Collectors.toSet());
+    return new Suspects(
+        changed.stream()
+            .filter(
+                name ->
+                    names.contains(StoredInputs.relaxed(name))
+                        || quotes(text, name)
+                        || stored.value(name).filter(value -> shows(text, value)).isPresent())
+            .toList(),
+        changed.stream().filter(receivers.ofFailedBeans(causes, stored)).toList());
+  }
+
+  private static boolean isOutage(Throwable cause) {
+    return Stream.<Class<?>>iterate(cause.getClass(), Objects::nonNull, Class::getSuperclass)
+        .map(Class::getName)
+        .takeWhile(type -> !BAD_VALUES.contains(type))
+        .anyMatch(OUTAGES::contains);
+  }
+
+  private static boolean shows(String message, String value) {
+    return value.length() >= UNQUOTED_CHARS_MIN ? message.contains(value) : quotes(message, value);
+  }
+
+  private static boolean quotes(String message, String text) {
+    return text.length() >= QUOTED_CHARS_MIN
+        && Pattern.compile("['\"\\[]" + Pattern.quote(text) + "['\"\\]]").matcher(message).find();
+  }
+
+  /** What the error names, unless all of that is {@code known} from earlier failures. */
+  List<String> narrowest(Set<String> known) {
+    List<String> fresh = named.stream().filter(name -> !known.contains(name)).toList();
+    return fresh.isEmpty()
+        ? Stream.concat(named.stream(), received.stream()).distinct().toList()
+        : fresh;
+  }
+}
