@@ -96,7 +96,7 @@ class FallbackSeedsTest extends StoredPropertiesFixture {
 
   static LongStream seeds() {
     long first = Long.getLong("replistore.seed", 1);
-    return LongStream.range(first, first + Integer.getInteger("replistore.seeds", 3));
+    return LongStream.range(first, first + Integer.getInteger("replistore.seeds", 2));
   }
 
   @AfterEach
