@@ -29,7 +29,7 @@ record EngineMonitoring(
     BackupJobs backups,
     ClusterState cluster,
     Supplier<StoreEngine.Metrics> metrics)
-    implements Monitoring {
+    implements Monitoring, SnapshotProgress {
   @Override
   public Subscription addTimingListener(TimingListener listener) {
     return state.timings().add(listener);
@@ -84,6 +84,11 @@ record EngineMonitoring(
   @Override
   public long gatewayMemoryBytes() {
     return state.memory().bytes(Row.GATEWAY);
+  }
+
+  @Override
+  public long unfinishedSnapshotBytes() {
+    return metrics.get().unfinishedSnapshotBytes();
   }
 
   @Override

@@ -121,6 +121,11 @@ public final class StoreEngine implements ReplicatedStore {
     default PeerTraffic peerTraffic() {
       return PeerTraffic.NONE;
     }
+
+    /** See {@link SnapshotProgress}. */
+    default long unfinishedSnapshotBytes() {
+      return 0;
+    }
   }
 
   /**

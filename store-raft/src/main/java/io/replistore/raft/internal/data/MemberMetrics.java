@@ -86,6 +86,11 @@ public final class MemberMetrics implements StoreEngine.Metrics {
     return network.traffic();
   }
 
+  @Override
+  public long unfinishedSnapshotBytes() {
+    return snapshots.unfinishedBytes();
+  }
+
   private Map<MemberId, Long> lags(JRaftNode running) {
     Map<MemberId, Long> lags = new HashMap<>();
     for (Member member : members.all()) {

@@ -12,6 +12,7 @@ import io.replistore.api.config.ConfigView;
 import io.replistore.api.coordination.Coordination;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.core.engine.SnapshotProgress;
 import io.replistore.core.recipes.config.RequiredConfigReader;
 import io.replistore.core.recipes.config.StoreConfig;
 import java.time.Duration;
@@ -22,6 +23,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -203,10 +205,18 @@ final class ConfigStartup {
     }
   }
 
-  /** Changes with each applied write, and with each MiB of a snapshot, but not with heartbeats. */
-  private static long progressOf(ReplicatedStore member) {
-    return member.status().revision().value()
-        + (member.monitoring().peerTraffic().receivedBytes() >> 20);
+  /**
+   * Changes with each applied write, and when more of a snapshot is stored than ever before.
+   * Traffic would prove nothing, because the leader resends what a full member rejects.
+   */
+  static LongSupplier progressOf(ReplicatedStore member) {
+    AtomicLong stored = new AtomicLong();
+    return () -> {
+      if (member.monitoring() instanceof SnapshotProgress snapshot) {
+        stored.accumulateAndGet(snapshot.unfinishedSnapshotBytes(), Math::max);
+      }
+      return member.status().revision().value() + stored.get();
+    };
   }
 
   private boolean awaitReady(ConfigView<?> view, boolean isUsable, boolean needsCurrent) {
@@ -217,11 +227,7 @@ final class ConfigStartup {
     try {
       if (needsCurrent && !isClient && view instanceof StoreConfig<?> config) {
         await(
-            view.ready(),
-            config.store().cluster(),
-            () -> progressOf(config.store()),
-            limit,
-            STALLED_MAX);
+            view.ready(), config.store().cluster(), progressOf(config.store()), limit, STALLED_MAX);
       } else {
         view.ready().get(limit.toNanos(), TimeUnit.NANOSECONDS);
       }

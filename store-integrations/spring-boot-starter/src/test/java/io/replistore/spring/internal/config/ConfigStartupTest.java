@@ -16,8 +16,11 @@ import io.replistore.api.error.UnavailableException;
 import io.replistore.core.InMemoryStore;
 import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
+import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -25,6 +28,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -108,6 +112,23 @@ class ConfigStartupTest {
     }
 
     assertThat(polls).hasValueGreaterThan(4);
+  }
+
+  @Test
+  void progress_countsOnlyNewBytesOfASnapshot(@TempDir Path directory) throws IOException {
+    try (TestCluster cluster = TestCluster.open(o -> o.size(1).directory(directory))) {
+      TestMember member = cluster.leader();
+      LongSupplier progress = ConfigStartup.progressOf(member.store());
+      long before = progress.getAsLong();
+      Path file =
+          Files.createDirectories(directory.resolve(member.id().name() + "/snapshot/temp"))
+              .resolve("part");
+
+      Files.write(file, new byte[100]);
+      assertThat(progress.getAsLong()).isEqualTo(before + 100);
+      Files.write(file, new byte[50]);
+      assertThat(progress.getAsLong()).as("a transfer that begins again").isEqualTo(before + 100);
+    }
   }
 
   /** Failing would keep the member from ever learning that the value has been corrected. */

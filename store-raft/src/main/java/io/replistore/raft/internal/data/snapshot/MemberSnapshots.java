@@ -91,6 +91,11 @@ public final class MemberSnapshots {
     return disk.logBytes();
   }
 
+  /** See {@link MemberDisk#unfinishedSnapshotBytes}. */
+  public long unfinishedBytes() {
+    return disk.unfinishedSnapshotBytes();
+  }
+
   /** See {@link NodeProgress#pendingBytes}. */
   public long pendingLogBytes() {
     JRaftNode running = node.get();

@@ -470,6 +470,10 @@ final class DataDirectory implements AutoCloseable {
     return Files.exists(metaDirectory().resolve(VoteFile.NAME));
   }
 
+  long unfinishedSnapshotBytes() {
+    return DirectoryFiles.bytesBelow(snapshotDirectory().resolve(UNFINISHED));
+  }
+
   /** The approximate size of the log files, which may change at any time. */
   long logBytes() {
     try (Stream<Path> files = Files.list(logDirectory())) {

@@ -318,6 +318,11 @@ public final class DirectoryDisk implements MemberDisk {
   }
 
   @Override
+  public long unfinishedSnapshotBytes() {
+    return directory.unfinishedSnapshotBytes();
+  }
+
+  @Override
   public void record(long index) {
     directory.record(0, index);
   }

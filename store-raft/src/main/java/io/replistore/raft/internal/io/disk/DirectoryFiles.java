@@ -128,6 +128,11 @@ final class DirectoryFiles {
     return bytes(newest, TABLE, seen);
   }
 
+  /** The size of all files below {@code tree}; 0 if it does not exist. */
+  static long bytesBelow(Path tree) {
+    return bytes(tree, "", new HashSet<>());
+  }
+
   /** The size of the files that end with {@code suffix}, and are not in {@code seen} yet. */
   private static long bytes(Path tree, String suffix, Set<Object> seen) {
     try {

@@ -64,6 +64,11 @@ public interface MemberDisk extends ClusterIdGuard.Storage, DataMarks, AutoClose
   /** The approximate size of the log files in bytes; 0 if there are none. */
   long logBytes();
 
+  /** The size of the snapshot that is being received or saved; 0 if unknown. */
+  default long unfinishedSnapshotBytes() {
+    return 0;
+  }
+
   /**
    * Records that this member has the committed entry {@code index}. A later start fails if it is
    * missing. Blocks; any thread.
