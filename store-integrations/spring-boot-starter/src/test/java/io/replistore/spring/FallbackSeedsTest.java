@@ -35,7 +35,7 @@ class FallbackSeedsTest extends StoredPropertiesFixture {
 
   /** A name begins with that of its bean. */
   private static final List<String> FALLIBLE =
-      List.of("pool.min", "pool.max", "report.format", "database.schema");
+      List.of("pool.min", "pool.max", "report.format", "database.schema", "database.user");
 
   private static final String PASSWORD = "database.password";
   private static final String SWITCH = "payouts.enabled";
@@ -72,6 +72,7 @@ class FallbackSeedsTest extends StoredPropertiesFixture {
     Object database(
         World world,
         @Value("${database.schema:0}") String schema,
+        @Value("${database.user:0}") String user,
         @Value("${database.password:0}") String password)
         throws IOException, SQLException {
       if (world.isDatabaseDown) {
@@ -79,7 +80,7 @@ class FallbackSeedsTest extends StoredPropertiesFixture {
       } else if (!password.equals(world.password)) {
         throw new SQLException();
       }
-      world.reject("database", schema.startsWith(TYPO), "no such schema");
+      world.reject("database", schema.startsWith(TYPO) || user.startsWith(TYPO), "no such name");
       return schema;
     }
 

@@ -9,6 +9,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Executors;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -19,6 +20,7 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.DependsOn;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 
@@ -87,8 +89,31 @@ class MistypedValuesTest extends StoredPropertiesFixture {
     }
 
     @Bean
-    Object payouts(@Value("${payouts.enabled:true}") boolean isEnabled) {
-      return isEnabled;
+    Object payouts(Environment environment) {
+      return environment.getProperty("payouts.enabled", boolean.class, true);
+    }
+
+    @Bean
+    @DependsOn("payouts")
+    Object broker(Environment environment) {
+      assertThat(environment.getProperty("broker.down")).isNull();
+      return "broker";
+    }
+
+    @Bean
+    ApplicationRunner export(Environment environment) {
+      return arguments -> assertThat(environment.getProperty("export.batch")).isNull();
+    }
+  }
+
+  @Test
+  void anotherBeanOfTheSameConfigurationFails_theSwitchStays() {
+    application(store, Application.class).run().close();
+    store.kv().put("/app/payouts.enabled", "false");
+    assertThatThrownBy(() -> application(store, Application.class).run("--broker.down=1"));
+
+    try (var context = application(store, Application.class).run()) {
+      assertThat(context.getBean("payouts")).isEqualTo(false);
     }
   }
 
@@ -100,7 +125,8 @@ class MistypedValuesTest extends StoredPropertiesFixture {
     "mail.charset,UTF9",
     "reader.size,0",
     "listener.threads,0",
-    "warm-up.batch,0"
+    "warm-up.batch,0",
+    "export.batch,0"
   })
   void typoFailsTheStart_onlyItsPropertyFallsBack(String name, String value) {
     application(store, Application.class).run().close();

@@ -1,5 +1,6 @@
 package io.replistore.spring;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -11,20 +12,19 @@ import io.replistore.api.Revision;
 import io.replistore.api.cluster.Alarm;
 import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.BeanCreationException;
 import org.springframework.beans.factory.annotation.Value;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.Environment;
 import org.springframework.scheduling.annotation.EnableScheduling;
@@ -160,7 +160,19 @@ class ObservedStartTest extends StoredPropertiesFixture {
     try (var context = start()) {
       assertThat(context.getBean(Report.class).title()).isEqualTo("none");
       assertThat(status().rejection().orElseThrow()).contains("[report.title]");
+      put(context, "report/title", "other");
+      put(context, "report/title", "sales");
     }
+    assertStartsWithStoredValues();
+  }
+
+  @Test
+  void typoWasOverriddenInOneStart_stillFallsBackWithoutTheOverride() {
+    start().close();
+    store.kv().put("/app/report/threads", "0");
+    start("--report.threads=2").close();
+    failToStart();
+    start().close();
   }
 
   @Test
@@ -182,13 +194,19 @@ class ObservedStartTest extends StoredPropertiesFixture {
   }
 
   @Test
-  @ExtendWith(OutputCaptureExtension.class)
-  void startFails_logNamesTheChangedPropertiesWithoutValues(CapturedOutput output) {
+  void startFails_logNamesTheChangedPropertiesWithoutValues() {
     start().close();
     store.kv().put("/app/report/title", "secret-title");
-    failToStart("--fault=io");
+    PrintStream original = System.err;
+    ByteArrayOutputStream logged = new ByteArrayOutputStream();
+    System.setErr(new PrintStream(logged, true, UTF_8));
+    try {
+      failToStart("--fault=io");
+    } finally {
+      System.setErr(original);
+    }
 
-    assertThat(output.getAll())
+    assertThat(logged.toString(UTF_8))
         .contains("--NAME=VALUE", "changed=[report.title] fallbacksOfNextStart=[]")
         .doesNotContain("secret-title");
   }

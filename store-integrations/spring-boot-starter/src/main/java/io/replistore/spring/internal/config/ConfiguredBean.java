@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.support.RootBeanDefinition;
@@ -20,8 +19,6 @@ import org.springframework.util.function.SingletonSupplier;
 
 /** The properties that a bean receives when it is created, as far as its annotations show. */
 final class ConfiguredBean {
-  private static final Pattern SHARED_TYPE = Pattern.compile("(java|org\\.springframework)\\..*");
-
   private final String name;
   private final Class<?> type;
   private final RootBeanDefinition definition;
@@ -90,15 +87,12 @@ final class ConfiguredBean {
     }
   }
 
-  /** Whether {@code frame} is in its class, or in its factory method or a lambda of that method. */
-  boolean owns(StackTraceElement frame) {
+  /** Whether {@code frame} is in its factory method, or in a lambda of that method. */
+  boolean isCreatedBy(StackTraceElement frame) {
     Method factory = definition.getResolvedFactoryMethod();
-    if (factory != null && factory.getDeclaringClass().getName().equals(frame.getClassName())) {
-      return ("$" + frame.getMethodName() + "$").contains("$" + factory.getName() + "$");
-    }
-    // Many beans share the classes of the JDK and of Spring.
-    return type.getName().equals(frame.getClassName())
-        && !SHARED_TYPE.matcher(type.getName()).matches();
+    return factory != null
+        && factory.getDeclaringClass().getName().equals(frame.getClassName())
+        && ("$" + frame.getMethodName() + "$").contains("$" + factory.getName() + "$");
   }
 
   /**

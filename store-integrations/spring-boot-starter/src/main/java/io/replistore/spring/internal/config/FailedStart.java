@@ -25,12 +25,10 @@ import org.slf4j.LoggerFactory;
  * Remembers which stored properties have failed a start of this instance. It uses a local file,
  * because Spring reports the failure after closing the store, and because there may be no quorum
  * until this instance runs. The file has no values. It has a paragraph for each group of a {@link
- * FallbackSearch}: a line with a digest and the attempt, and a line for each suspect.
+ * FallbackSearch}: a line with a digest, the attempt and the stalls, and a line for each suspect.
  */
 final class FailedStart {
   private static final Logger log = LoggerFactory.getLogger(FailedStart.class);
-
-  private static final String PAUSED = "paused";
 
   private final StorePropertiesReader reader;
   private final Path file;
@@ -60,7 +58,7 @@ final class FailedStart {
               .formatted(
                   fingerprint(group.suspects(), stored),
                   group.attempt(),
-                  search.isPaused() ? PAUSED : "",
+                  search.stalls(),
                   String.join("\n", group.suspects())));
     }
     try {
@@ -81,27 +79,28 @@ final class FailedStart {
   /** The search, without the groups whose failure a start with {@code stored} may not have. */
   FallbackSearch read(Map<String, Object> stored) {
     List<Group> groups = new ArrayList<>();
-    boolean isPaused = false;
+    int stalls = 0;
     try {
       for (String paragraph : Files.readString(file).split("\n\n", -1)) {
         List<String> suspects = paragraph.lines().skip(1).toList();
         List<String> head = List.of(paragraph.lines().findFirst().orElse("").split(" ", -1));
         // Release 0.6.0 writes only the digest.
+        boolean isOld = head.size() < 3;
         Group group =
-            head.size() == 1
+            isOld
                 ? Group.ofAll(suspects)
                 : new Group(suspects, Integer.parseUnsignedInt(head.get(1)));
         if (!suspects.isEmpty()
             && !group.isExhausted()
             && head.get(0).equals(fingerprint(suspects, stored))) {
           groups.add(group);
-          isPaused = head.contains(PAUSED);
+          stalls = isOld ? 0 : Integer.parseInt(head.get(2));
         }
       }
     } catch (IOException | NumberFormatException e) {
       return FallbackSearch.NONE; // normally there is no file
     }
-    return new FallbackSearch(groups, isPaused);
+    return new FallbackSearch(groups, stalls);
   }
 
   /**

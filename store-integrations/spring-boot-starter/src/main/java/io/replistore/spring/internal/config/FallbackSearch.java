@@ -12,66 +12,91 @@ import java.util.stream.Stream;
  * Which properties fall back in the next start. Each start tries one selection, so that the first
  * one that succeeds is as narrow as possible. Unrelated failures are searched side by side.
  *
- * @param isPaused whether the next start tries the stored values again, because a start with
- *     fallbacks has failed for a reason that may lie in the old values
+ * @param stalls the starts in a row that have failed with this selection, but not because of it as
+ *     far as is known
  */
-record FallbackSearch(List<Group> groups, boolean isPaused) {
-  static final FallbackSearch NONE = new FallbackSearch(List.of(), false);
+record FallbackSearch(List<Group> groups, int stalls) {
+  static final FallbackSearch NONE = new FallbackSearch(List.of(), 0);
 
-  /**
-   * The suspects of one failure. The attempts try each of them alone, and then the first two, the
-   * first three, and so on.
-   */
+  /** An outage that lasts for so many starts, beside a bad value, may be another bad value. */
+  private static final int STALLS_MAX = 3;
+
+  /** The suspects of one failure, and the index of the selection among them that is tried now. */
   record Group(List<String> suspects, int attempt) {
+    /** Each attempt costs a restart, so only the first suspects are combined in every way. */
+    private static final int COMBINED_MAX = 4;
+
     /** The last attempt, in which all of {@code suspects} fall back. */
     static Group ofAll(List<String> suspects) {
-      return new Group(suspects, 2 * suspects.size() - 2);
+      return new Group(suspects, selections(suspects).size() - 1);
+    }
+
+    /** Each suspect alone, then pairs, then all but one, and then all. */
+    private static List<List<String>> selections(List<String> suspects) {
+      Set<List<String>> all = new LinkedHashSet<>();
+      suspects.forEach(one -> all.add(List.of(one)));
+      List<String> first = suspects.stream().limit(COMBINED_MAX).toList();
+      for (int i = 1; i < first.size(); i++) {
+        for (String earlier : first.subList(0, i)) {
+          all.add(List.of(earlier, first.get(i)));
+        }
+      }
+      first.forEach(left -> all.add(suspects.stream().filter(one -> !one.equals(left)).toList()));
+      all.remove(List.<String>of());
+      all.add(suspects);
+      return List.copyOf(all);
     }
 
     List<String> selected() {
-      int count = suspects.size();
-      return attempt < count
-          ? List.of(suspects.get(attempt))
-          : suspects.subList(0, attempt - count + 2);
+      return selections(suspects).get(attempt);
     }
 
     boolean isExhausted() {
-      return attempt > ofAll(suspects).attempt();
-    }
-
-    /** Tries the selected suspect again after the other untried ones. */
-    private Group postponed() {
-      List<String> order = new ArrayList<>(suspects);
-      if (attempt < order.size()) {
-        order.add(order.remove(attempt));
-      }
-      return new Group(order, attempt);
+      return attempt >= selections(suspects).size();
     }
   }
 
   Set<String> selected() {
-    return isPaused ? Set.of() : union(groups.stream().map(Group::selected));
+    return union(groups.stream().map(Group::selected));
   }
 
-  /** The search after a start with {@link #selected} has succeeded. */
-  FallbackSearch confirmed() {
-    return isPaused
-        ? NONE
-        : new FallbackSearch(
-            groups.stream().map(one -> Group.ofAll(one.selected())).toList(), false);
+  /**
+   * The search after a start with {@link #selected} has succeeded, for those that are {@code used}.
+   */
+  FallbackSearch confirmed(Set<String> used) {
+    return new FallbackSearch(
+        groups.stream()
+            .map(group -> group.selected().stream().filter(used::contains).toList())
+            .filter(names -> !names.isEmpty())
+            .map(Group::ofAll)
+            .toList(),
+        0);
   }
 
   /** The search after a start with {@link #selected} has failed. */
   FallbackSearch after(Suspects found) {
     List<String> suspects = found.narrowest(union(groups.stream().map(Group::suspects)));
-    if (suspects.isEmpty()) {
-      return groups.isEmpty() || isPaused ? this : paused();
+    if (!found.isOutage() && !suspects.isEmpty()) {
+      return refuting(suspects);
     }
+    if (groups.isEmpty()) {
+      return this;
+    }
+    // An old password or address fails like an outage.
+    List<String> old = suspects.stream().filter(selected()::contains).toList();
+    if (!old.isEmpty()) {
+      return refuting(old);
+    }
+    if (stalls + 1 < STALLS_MAX) {
+      return new FallbackSearch(groups, stalls + 1);
+    }
+    return refuting(suspects.isEmpty() ? groups.get(groups.size() - 1).selected() : suspects);
+  }
+
+  /** Advances the groups that have selected one of {@code suspects}, or else begins a group. */
+  private FallbackSearch refuting(List<String> suspects) {
     List<Group> refuted =
         groups.stream().filter(one -> !Collections.disjoint(one.selected(), suspects)).toList();
-    if (isPaused && !refuted.isEmpty()) {
-      return new FallbackSearch(groups, false);
-    }
     Set<String> merged =
         union(Stream.concat(refuted.stream().map(Group::suspects), Stream.of(suspects)));
     Group next =
@@ -81,13 +106,7 @@ record FallbackSearch(List<Group> groups, boolean isPaused) {
     if (!next.isExhausted()) {
       remaining.add(next);
     }
-    return new FallbackSearch(remaining, false);
-  }
-
-  private FallbackSearch paused() {
-    List<Group> reordered = new ArrayList<>(groups);
-    reordered.add(reordered.remove(groups.size() - 1).postponed());
-    return new FallbackSearch(reordered, true);
+    return new FallbackSearch(remaining, 0);
   }
 
   private static Set<String> union(Stream<List<String>> lists) {

@@ -10,12 +10,15 @@ import io.replistore.spring.internal.properties.PropertyReader;
 import io.replistore.spring.internal.properties.ReplistoreProperties;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.boot.ApplicationArguments;
 import org.springframework.boot.context.event.ApplicationFailedEvent;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationEvent;
@@ -44,6 +47,9 @@ final class ObservedStart implements ApplicationListener<ApplicationEvent> {
   /** The properties that differ from the last successful start, the latest change first. */
   private final List<String> changed;
 
+  /** The changes that another source hides, so that this start says nothing about them. */
+  private final Set<String> overridden;
+
   private final Receivers receivers;
   private final FallbackSearch search;
 
@@ -61,7 +67,11 @@ final class ObservedStart implements ApplicationListener<ApplicationEvent> {
     this.reader = reader;
     this.versions = view.startedVersions(application);
     this.starting = properties(versions.startingValues());
-    this.changed = versions.last().map(last -> changedSince(last.value())).orElse(List.of());
+    Optional<Map<String, Object>> last = versions.last().map(kept -> properties(kept.value()));
+    Set<String> effective = differencesFrom(last.orElse(Map.of()));
+    this.changed = last.isPresent() ? latestFirst(effective) : List.of();
+    this.overridden = new HashSet<>(StoredInputs.changedNames(last.orElse(Map.of()), starting));
+    overridden.removeAll(effective);
     this.receivers = new Receivers(reader.beans(), changed);
     this.failed =
         new FailedStart(
@@ -81,18 +91,19 @@ final class ObservedStart implements ApplicationListener<ApplicationEvent> {
     return new StoredProperties("", values, "").asMap();
   }
 
+  private Set<String> differencesFrom(Map<String, Object> before) {
+    return before.equals(starting)
+        ? Set.of()
+        : reader.inputs(starting).differences(reader.inputs(before));
+  }
+
   /** Deleted keys come last, because the store does not know when they were deleted. */
-  private List<String> changedSince(ConfigValues last) {
+  private List<String> latestFirst(Set<String> properties) {
     Map<String, Revision> puts = new HashMap<>();
-    versions
-        .startingValues()
-        .names()
-        .forEach(name -> puts.put(StoredProperties.dotted(name), versions.putAt(name)));
-    Map<String, Object> before = properties(last);
-    if (before.equals(starting)) {
-      return List.of();
+    for (String name : versions.startingValues().names()) {
+      puts.put(StoredProperties.dotted(name), versions.putAt(name));
     }
-    return reader.inputs(starting).differences(reader.inputs(before)).stream()
+    return properties.stream()
         .sorted(
             Comparator.comparing((String name) -> puts.getOrDefault(name, Revision.ZERO))
                 .reversed())
@@ -122,7 +133,10 @@ final class ObservedStart implements ApplicationListener<ApplicationEvent> {
     }
     ConfigValues values = versions.currentValues();
     Map<String, Object> now = properties(values);
-    fallbacks.removeIf(name -> !spellings(now, name).equals(spellings(starting, name)));
+    if (fallbacks.removeIf(name -> !spellings(now, name).equals(spellings(starting, name)))) {
+      // Otherwise the record would apply again if the store returned to the earlier value.
+      failed.save(search.confirmed(fallbacks), starting);
+    }
     if (fallbacks.isEmpty()) {
       return stored;
     }
@@ -167,22 +181,21 @@ final class ObservedStart implements ApplicationListener<ApplicationEvent> {
   @Override
   public void onApplicationEvent(ApplicationEvent event) {
     if (event instanceof ContextRefreshedEvent refreshed
-        && context.equals(refreshed.getApplicationContext())) {
+        && context.equals(refreshed.getApplicationContext())
+        && context.getBeanNamesForType(ApplicationArguments.class).length == 0) {
+      // Without a SpringApplication, neither of the other events follows.
       context.getEnvironment().getPropertySources().remove(PROBE);
     } else if (event instanceof ApplicationReadyEvent ready
         && context.equals(ready.getApplicationContext())) {
-      onStarted();
+      context.getEnvironment().getPropertySources().remove(PROBE);
+      failed.save(search.confirmed(fallbacks), starting);
+      versions.onStarted(
+          name -> fallsBack(name) || overridden.contains(StoredProperties.dotted(name)));
     } else if (event instanceof ApplicationFailedEvent end
         && context.equals(end.getApplicationContext())) {
       context.getEnvironment().getPropertySources().remove(PROBE);
       onFailed(end.getException());
     }
-  }
-
-  private void onStarted() {
-    boolean hasFallbacks = search.selected().stream().anyMatch(changed::contains);
-    failed.save(hasFallbacks ? search.confirmed() : FallbackSearch.NONE, starting);
-    versions.onStarted(this::fallsBack);
   }
 
   private void onFailed(Throwable failure) {

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -22,7 +23,14 @@ final class Receivers {
       Pattern.compile(
           "org\\.springframework\\.(beans\\.factory|context\\.(support|event))\\..*|org\\.springframework\\.boot\\.SpringApplication");
 
+  /** Such a class may be a bean's, and still works for all others. */
+  private static final Pattern SHARED_CODE = Pattern.compile("(java|org\\.springframework)\\..*");
+
+  /** A start lasts as long as its runners, which may read a property for each request. */
+  private static final int LOOKUPS_MAX = 10_000;
+
   private final List<ConfiguredBean> beans;
+  private final AtomicLong lookupCount = new AtomicLong();
 
   /** The code that has looked each changed property up. */
   private final Map<ConfigurationPropertyName, Set<StackTraceElement>> lookups = new HashMap<>();
@@ -34,7 +42,7 @@ final class Receivers {
 
   void onLookup(String property) {
     Set<StackTraceElement> readers = lookups.get(StoredInputs.relaxed(property));
-    if (readers != null) {
+    if (readers != null && lookupCount.incrementAndGet() <= LOOKUPS_MAX) {
       readers.addAll(ownFrames(new Throwable()));
     }
   }
@@ -51,21 +59,37 @@ final class Receivers {
                             : null))
             .reduce((outer, inner) -> inner);
     // No exception has the bean's name if its life cycle, a runner or a listener fails.
-    List<StackTraceElement> thrown =
-        causes.stream().flatMap(cause -> ownFrames(cause).stream()).toList();
-    return beans.stream()
-        .filter(
-            bean ->
-                created.equals(Optional.of(bean.name())) || thrown.stream().anyMatch(bean::owns))
-        .map(bean -> receivedBy(bean, inputs))
-        .reduce(property -> false, Predicate::or);
+    Stream<ConfiguredBean> failed =
+        created.isPresent()
+            ? beans.stream().filter(bean -> bean.name().equals(created.get()))
+            : causes.stream()
+                .flatMap(cause -> ownFrames(cause).stream())
+                .flatMap(frame -> ownerOf(frame).stream());
+    return failed.map(bean -> receivedBy(bean, inputs)).reduce(property -> false, Predicate::or);
   }
 
   private Predicate<String> receivedBy(ConfiguredBean bean, StoredInputs inputs) {
     return beans.stream()
         .filter(one -> one.equals(bean) || bean.takes(one))
         .map(one -> one.uses(inputs))
-        .reduce(property -> readersOf(property).stream().anyMatch(bean::owns), Predicate::or);
+        .reduce(
+            property ->
+                readersOf(property).stream().map(this::ownerOf).anyMatch(Optional.of(bean)::equals),
+            Predicate::or);
+  }
+
+  /** Empty if the code belongs to several beans, which may receive different properties. */
+  private Optional<ConfiguredBean> ownerOf(StackTraceElement frame) {
+    List<ConfiguredBean> owners = beans.stream().filter(bean -> bean.isCreatedBy(frame)).toList();
+    if (owners.isEmpty()) {
+      owners =
+          beans.stream()
+              .filter(bean -> bean.type().getName().equals(frame.getClassName()))
+              .toList();
+    }
+    return owners.size() == 1 && !SHARED_CODE.matcher(frame.getClassName()).matches()
+        ? Optional.of(owners.get(0))
+        : Optional.empty();
   }
 
   private Set<StackTraceElement> readersOf(String property) {

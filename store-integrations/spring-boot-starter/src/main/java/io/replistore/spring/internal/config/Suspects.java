@@ -10,7 +10,6 @@ import java.nio.file.FileSystemException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,21 +23,21 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
  *
  * @param named those that the error names, or whose value it quotes
  * @param received those that the failed bean receives
+ * @param isOutage whether the type of a cause means that something else was unavailable
  */
-record Suspects(List<String> named, List<String> received) {
-  static final Suspects NONE = new Suspects(List.of(), List.of());
-
+record Suspects(List<String> named, List<String> received, boolean isOutage) {
   private static final int CAUSES_MAX = 100;
 
   /** By name, because the application may lack some of them. */
   private static final Set<String> OUTAGES =
       Set.of(
           IOException.class.getName(),
-          TimeoutException.class.getName(),
           InterruptedException.class.getName(),
           UnavailableException.class.getName(),
           VirtualMachineError.class.getName(),
-          "java.sql.SQLException");
+          "java.sql.SQLException",
+          "org.springframework.dao.DataAccessResourceFailureException",
+          "org.springframework.dao.TransientDataAccessException");
 
   /** The subclasses of an outage's type that are about a value. */
   private static final Set<String> BAD_VALUES =
@@ -66,8 +65,10 @@ record Suspects(List<String> named, List<String> received) {
       Throwable failure, List<String> changed, StoredInputs stored, Receivers receivers) {
     List<Throwable> causes =
         Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(CAUSES_MAX).toList();
-    if (causes.stream().anyMatch(Suspects::isOutage)) {
-      return NONE;
+    List<String> received =
+        changed.stream().filter(receivers.ofFailedBeans(causes, stored)).toList();
+    if (causes.stream().anyMatch(Suspects::meansOutage)) {
+      return new Suspects(List.of(), received, true);
     }
     // Spring's own wrappers name every bean on the way.
     String text =
@@ -89,14 +90,16 @@ record Suspects(List<String> named, List<String> received) {
                         || quotes(text, name)
                         || stored.value(name).filter(value -> shows(text, value)).isPresent())
             .toList(),
-        changed.stream().filter(receivers.ofFailedBeans(causes, stored)).toList());
+        received,
+        false);
   }
 
-  private static boolean isOutage(Throwable cause) {
+  private static boolean meansOutage(Throwable cause) {
     return Stream.<Class<?>>iterate(cause.getClass(), Objects::nonNull, Class::getSuperclass)
         .map(Class::getName)
         .takeWhile(type -> !BAD_VALUES.contains(type))
-        .anyMatch(OUTAGES::contains);
+        // Most libraries have a class of their own for a timeout.
+        .anyMatch(type -> OUTAGES.contains(type) || type.endsWith("TimeoutException"));
   }
 
   private static boolean shows(String message, String value) {

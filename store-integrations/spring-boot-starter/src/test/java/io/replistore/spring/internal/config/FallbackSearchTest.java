@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class FallbackSearchTest {
   /**
    * Each letter is a property. A failure is written as the named ones, a slash and the received
-   * ones, and "-" is an empty selection.
+   * ones. An outage has "!" in place of the named ones, and "-" is an empty selection.
    */
   @ParameterizedTest
   @CsvSource({
@@ -19,18 +19,24 @@ class FallbackSearchTest {
     "typos in two beans,                  /ab /ab /c,       a b bc",
     "two named typos in one bean,         a/kab b/kab,      a ab",
     "a second bean needs the same one,    /a /ab /ab,       a b ab",
-    "an outage selects nothing,           / /,              - -",
-    "an old password fails as an outage,  /ab / /ab,        a - b",
-    "an outage refutes no suspect,        /ab / / /ab /ab,  a - - b a"
+    "two typos beside a good change,      /kab /kab /kab /kab /kab /kab, k a b ka kb ab",
+    "an outage selects nothing,           !/a !/a !/a !/a,  - - - -",
+    "an old password fails as an outage,  /ab !/ab,         a b",
+    "a brief outage changes nothing,      /ab !/c !/c,      a a a",
+    "a typo and a mistyped address,       /a !/c !/c !/c,   a a a ac",
+    "an old value fails an unknown bean,  /ab / / /,        a a a b"
   })
   void after_selectsTheNextAttempt(String story, String failures, String selections) {
     FallbackSearch search = FallbackSearch.NONE;
     List<String> selected = new ArrayList<>();
     for (String failure : failures.split(" ", -1)) {
       String[] parts = failure.split("/", -1);
-      search = search.after(new Suspects(letters(parts[0]), letters(parts[1])));
+      search =
+          search.after(
+              new Suspects(
+                  letters(parts[0].replace("!", "")), letters(parts[1]), parts[0].equals("!")));
       selected.add(search.selected().isEmpty() ? "-" : String.join("", search.selected()));
-      assertThat(search.confirmed().selected()).isEqualTo(search.selected());
+      assertThat(search.confirmed(search.selected()).selected()).isEqualTo(search.selected());
     }
 
     assertThat(String.join(" ", selected)).as(story).isEqualTo(selections);
