@@ -302,12 +302,36 @@ public interface Admin {
   }
 
   /**
+   * Returns each name of a configuration that is stored, or that a view on this instance reads,
+   * with its type, its default and the value in effect. The list is ordered by name, and is empty
+   * without an open view. If views differ, the entry is that of one that lacks the stored value.
+   *
+   * <p>Call this after a {@link #change} to learn whether that has an effect: it waits about a
+   * second for the views to apply the stored values.
+   *
+   * @since 0.7.0
+   */
+  default List<ConfigSetting> settings(Bytes prefix) {
+    return List.of();
+  }
+
+  /**
+   * Works like {@link #settings(Bytes)}, for the UTF-8 encoding of {@code prefix}.
+   *
+   * @since 0.7.0
+   */
+  default List<ConfigSetting> settings(String prefix) {
+    return settings(Bytes.utf8(prefix));
+  }
+
+  /**
    * Changes values of a configuration atomically, unless any of its values has changed after {@code
    * seen}. The views of that configuration on this instance validate the result, and the history
    * names the {@linkplain AdminOptions#user user}. With the default limits, a change can have 4,000
    * values. On a member, this call also works in a full store.
    *
-   * <p>If the store already has the resulting values, the call writes nothing and succeeds.
+   * <p>If the store already has the resulting values, the call writes nothing and succeeds. A name
+   * that nothing reads is stored too; {@link #settings(Bytes)} reports it.
    *
    * @param seen the revision of the {@link #values(Bytes) values} that the operator saw
    * @param edit records the edits; it is called again if a concurrent write interferes

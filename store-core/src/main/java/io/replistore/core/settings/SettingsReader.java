@@ -1,6 +1,7 @@
 package io.replistore.core.settings;
 
 import io.replistore.api.error.InvalidConfigException;
+import io.replistore.api.internal.Names;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
@@ -60,7 +61,7 @@ public final class SettingsReader {
         .forEach(
             (name, text) -> {
               String closest = Typos.closest(name, known.keySet());
-              if (Typos.distance(name, closest) > 0) {
+              if (Names.distance(name, closest) > 0) {
                 unknown.put(name, ValueFormats.unquote(text));
               } else if (!set.computeIfAbsent(closest, unused -> text).equals(text)) {
                 throw new InvalidConfigException(
@@ -110,9 +111,9 @@ public final class SettingsReader {
     Optional<Option> row =
         Options.TABLE.stream().filter(option -> isWithin(name, option)).findFirst();
     boolean isMode =
-        Typos.distance(name, "replistore.mode") == 0 && text.equalsIgnoreCase(mode.name());
+        Names.distance(name, "replistore.mode") == 0 && text.equalsIgnoreCase(mode.name());
     if (isMode
-        || Typos.distance(name, "replistore.cluster") == 0
+        || Names.distance(name, "replistore.cluster") == 0
         || (row.isPresent() && text.isEmpty())) {
       return; // As under Spring, a client accepts a cluster name, and an empty value is unset.
     }

@@ -221,6 +221,45 @@ class ApplicationBrowserTest {
   }
 
   @Test
+  void defaults_areListedAndEdited_andAnUnreadNameIsReported() throws Exception {
+    open(InMemoryStore.create(), GatewayConfig.Builder::consoleConfigChanges);
+    ConfigView<String> config =
+        served
+            .store()
+            .coordination()
+            .config(
+                "flags/",
+                values ->
+                    List.of(
+                            values.integer("rate", 100),
+                            values.flag("dry-run", false),
+                            values.duration("max-wait", Duration.ofSeconds(10)),
+                            values.text("card", TroubledShop.SECRET))
+                        .toString());
+    go("configurations/flags/", "max-wait");
+    assertThat(browser.driver().getPageSource()).doesNotContain(TroubledShop.SECRET);
+    click("main", "Reveal values");
+    awaitText("main", "10s");
+
+    click("main", "Edit values");
+    type("rate", "5");
+    click("dialog", "Add value");
+    type("Name", "dry_run");
+    type("Value", "true");
+    browser.picture("config-defaults-editor");
+    click("dialog", "Review");
+    assertThat(browser.text("dialog table")).doesNotContain("max-wait");
+    click("dialog", "Apply");
+    awaitText(
+        ".outcome", "nothing on this instance reads it; the closest known name is \"dry-run\"");
+    awaitText("main", "Not read");
+    browser.picture("config-settings");
+    browser.use(Screen.PHONE);
+    browser.picture("config-settings-phone");
+    assertThat(config.value()).startsWith("[5, false");
+  }
+
+  @Test
   void changeAndRevert_afterAColleaguesChange_writeNothing() throws Exception {
     open(InMemoryStore.create(), GatewayConfig.Builder::consoleConfigChanges);
     ConfigView<Integer> config = shop.config("flags/");

@@ -15,20 +15,20 @@ import org.springframework.util.StringUtils;
 @Conditional(PropertySourceConfiguration.HasPrefix.class)
 class PropertySourceConfiguration {
 
-  private static final String PREFIX = "replistore.config.prefix";
-
   @Bean(StorePropertySource.BEAN)
   StorePropertySource replistorePropertySource(
       ConfigurableApplicationContext context, LiveConfigurations live) {
     return new StorePropertySource(
-        context.getEnvironment().getRequiredProperty(PREFIX).strip(), context, live.views());
+        context.getEnvironment().getRequiredProperty(StorePropertySource.PREFIX).strip(),
+        context,
+        live.views());
   }
 
   /** Unlike {@code ConditionalOnProperty}, treats an empty environment variable as unset. */
   static final class HasPrefix implements Condition {
     @Override
     public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
-      return StringUtils.hasText(context.getEnvironment().getProperty(PREFIX));
+      return StringUtils.hasText(context.getEnvironment().getProperty(StorePropertySource.PREFIX));
     }
   }
 }

@@ -19,7 +19,7 @@ import java.util.Set;
  * <p><b>Jasypt.</b> Encrypted values are read as described in {@link LiveConfigurations}.
  *
  * <p><b>Unread keys.</b> The property source reports a key as unread only if its value is a whole
- * file, or its name is one typing error away from a known property.
+ * file, another spelling overrides it, or its name is one typing error away from a known property.
  *
  * @param names the properties that were added, changed or removed
  * @since 0.3.0

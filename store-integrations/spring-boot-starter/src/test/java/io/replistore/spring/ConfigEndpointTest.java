@@ -60,6 +60,33 @@ class ConfigEndpointTest {
   }
 
   @Test
+  void settingsAndWarnings_areMaskedLikeValues() {
+    SanitizingFunction function =
+        data -> data.getKey().equals("pin") ? data.withSanitizedValue() : data;
+    for (boolean isShown : new boolean[] {false, true}) {
+      (isShown ? CHANGES.withPropertyValues(SHOW) : CHANGES)
+          .withBean(SanitizingFunction.class, () -> function)
+          .run(
+              context -> {
+                long seen = open(context, "/card/").current().revision().value();
+                Map<String, ?> change = Map.of("prefix", "/card/", "seen", seen, "put", "pim=1");
+                String pin = isShown ? "pin" : "******";
+
+                assertThat(
+                        post(context, 200, "configurations/change", change)
+                            .at("/warnings/0")
+                            .asText())
+                    .startsWith("\"pim\": nothing")
+                    .endsWith("\"" + pin + "\"");
+                assertThat(
+                        get(context, 200, "values", Map.of("prefix", "/card/")).at("/settings/1"))
+                    .map(field -> field.asText())
+                    .containsExactly(pin, "String", "******", "******", "DEFAULT");
+              });
+    }
+  }
+
+  @Test
   void rejection_ofTheFirstSecret_isMasked() {
     SanitizingFunction function =
         data -> data.getKey().equals("pin") ? data.withSanitizedValue() : data;

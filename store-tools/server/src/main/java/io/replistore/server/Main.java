@@ -29,7 +29,7 @@ public final class Main {
   public static void main(String[] arguments) throws InterruptedException {
     List<String> words = List.of(arguments);
     if (!words.isEmpty() && words.get(0).equals("ctl")) {
-      System.exit(Ctl.run(words.subList(1, words.size()), System.getenv(), System.out, System.err));
+      System.exit(Ctl.runProcess(words.subList(1, words.size())));
     }
     if (words.contains("--help") || words.contains("-help") || words.contains("-h")) {
       System.out.print(HELP);

@@ -5,6 +5,7 @@ import io.replistore.api.KeyValue;
 import io.replistore.api.Revision;
 import io.replistore.api.admin.AdminOptions;
 import io.replistore.api.admin.ConfigChange;
+import io.replistore.api.admin.ConfigSetting;
 import io.replistore.api.admin.ConfigStatus;
 import io.replistore.api.admin.Page;
 import io.replistore.api.admin.PageOptions;
@@ -37,7 +38,7 @@ import java.util.stream.Stream;
 /** Lists and changes configurations. Access to a history is that to the values. */
 public record ConfigAdmin(AdminScope scope) {
   private static final int UNREAD_MAX = 100;
-  private static final long FLUSH_MILLIS_MAX = 1_000;
+  private static final long WAIT_MILLIS_MAX = 1_000;
 
   public Page<ConfigStatus> configurations(PageOptions page) {
     List<StoreConfig<?>> views = views();
@@ -129,6 +130,23 @@ public record ConfigAdmin(AdminScope scope) {
     return historyOf(prefix).revertedTo(revision);
   }
 
+  public List<ConfigSetting> settings(Bytes prefix) {
+    HistoryKeys keys = keysOf(prefix);
+    scope.checkRead("settings", keys.values());
+    List<StoreConfig<?>> views =
+        views().stream()
+            .filter(view -> view.prefix().startsWith(prefix) || prefix.startsWith(view.prefix()))
+            .toList();
+    if (views.isEmpty()) {
+      return List.of();
+    }
+    StoredValues now = read(keys, List.of()).now();
+    awaitBriefly(
+        CompletableFuture.allOf(
+            views.stream().map(view -> view.catchUp(now)).toArray(CompletableFuture<?>[]::new)));
+    return new ConfigSettings(now).of(views);
+  }
+
   private ConfigHistory historyOf(Bytes prefix) {
     HistoryKeys keys = keysOf(prefix);
     scope.checkRead("history", keys.values());
@@ -179,10 +197,14 @@ public record ConfigAdmin(AdminScope scope) {
         withPrefix(views(), prefix).stream().flatMap(view -> view.recorder().stream()).toList()) {
       flushed = flushed.thenCompose(done -> recorder.flush());
     }
+    awaitBriefly(flushed);
+  }
+
+  private static void awaitBriefly(CompletableFuture<?> views) {
     try {
-      flushed.get(FLUSH_MILLIS_MAX, TimeUnit.MILLISECONDS);
+      views.get(WAIT_MILLIS_MAX, TimeUnit.MILLISECONDS);
     } catch (ExecutionException | TimeoutException e) {
-      // Without a quorum, the history shows the unrecorded changes as one version.
+      // Without a quorum, unrecorded changes show as one version, and unseen ones as pending.
     } catch (InterruptedException e) {
       throw BlockingWaits.interrupted(e);
     }

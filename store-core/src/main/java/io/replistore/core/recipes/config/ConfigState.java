@@ -4,8 +4,6 @@ import io.replistore.api.Revision;
 import io.replistore.api.config.ConfigRejection;
 import io.replistore.api.config.ConfigVersion;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Supplier;
 
 /**
  * The state of a configuration view.
@@ -14,16 +12,17 @@ import java.util.function.Supplier;
  * @param stored the newest content that was accepted or rejected
  * @param valid the last valid configuration
  * @param rejected why the newest content is invalid; empty if it is valid
- * @param unread the names that the reader has ignored; none if it has rejected the content
+ * @param tracked what the reader has asked for; empty if it has rejected the content
  */
 record ConfigState<T>(
     long number,
     StoredValues stored,
     Optional<ValidContent<T>> valid,
     Optional<ConfigRejection> rejected,
-    Supplier<Set<String>> unread) {
+    Optional<TrackedValues> tracked) {
   static <T> ConfigState<T> nothing() {
-    return new ConfigState<>(0, StoredValues.NONE, Optional.empty(), Optional.empty(), Set::of);
+    return new ConfigState<>(
+        0, StoredValues.NONE, Optional.empty(), Optional.empty(), Optional.empty());
   }
 
   Revision revision() {
@@ -41,7 +40,7 @@ record ConfigState<T>(
 
   /** This state, but with the configuration object of {@code before} if the two are equal. */
   ConfigState<T> reusing(ConfigState<T> before) {
-    return new ConfigState<>(number, stored, valid.map(before::reuse), rejected, unread);
+    return new ConfigState<>(number, stored, valid.map(before::reuse), rejected, tracked);
   }
 
   private ValidContent<T> reuse(ValidContent<T> next) {

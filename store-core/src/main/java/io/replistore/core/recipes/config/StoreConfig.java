@@ -5,6 +5,7 @@ import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
+import io.replistore.api.admin.ConfigSetting;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.api.config.ConfigEdit;
 import io.replistore.api.config.ConfigListener;
@@ -115,7 +116,7 @@ public final class StoreConfig<T> implements ConfigView<T> {
         new UnreadKeys(
             prefix,
             context,
-            () -> known.unread().get(),
+            () -> known.tracked().map(TrackedValues::unread).orElse(Set.of()),
             () -> monitored.viewsIn(sessions.store()).stream().map(StoreConfig::unread).toList());
     this.changes = new ChangeEvents(prefix, context.events());
     monitored.add(this, sessions.store());
@@ -158,7 +159,7 @@ public final class StoreConfig<T> implements ConfigView<T> {
           stored,
           Optional.of(new ValidContent<>(version, content)),
           Optional.empty(),
-          values.unread());
+          Optional.of(values.finished()));
     } catch (RuntimeException e) {
       boolean isReread = before.valid().isPresent() && isSame(stored, before.stored());
       return new ConfigState<>(
@@ -168,7 +169,7 @@ public final class StoreConfig<T> implements ConfigView<T> {
               ? before.valid()
               : lastValid.before(stored, before, wasLive),
           Optional.of(new ConfigRejection(revision, e)),
-          Set::of);
+          Optional.empty());
     }
   }
 
@@ -352,6 +353,38 @@ public final class StoreConfig<T> implements ConfigView<T> {
 
   Optional<ValidContent<T>> valid() {
     return known.valid();
+  }
+
+  /**
+   * How the reader uses the valid values.
+   *
+   * @param content empty if there are none
+   */
+  record Reading(Optional<ConfigContent> content, List<ConfigSetting> settings) {}
+
+  Reading reading() {
+    ConfigState<T> state = known;
+    Optional<ConfigContent> content = state.valid().map(ValidContent::content);
+    return new Reading(content, state.tracked().orElseGet(() -> track(content)).settings());
+  }
+
+  /** The search for the last valid values tracks nothing, so the reader runs again. */
+  private TrackedValues track(Optional<ConfigContent> content) {
+    TrackedValues values = new TrackedValues(content.orElse(ConfigContent.EMPTY));
+    try {
+      T unused = ConfigContent.read(values, reader);
+      return values.finished();
+    } catch (RuntimeException e) {
+      // Without valid values, the names up to the failure are those that an operator must set.
+      return content.isEmpty() ? values : new TrackedValues(ConfigContent.EMPTY);
+    }
+  }
+
+  /** Completes when the view has accepted or rejected {@code stored}. */
+  CompletableFuture<Void> catchUp(StoredValues stored) {
+    return stored.prefix().equals(prefix) && stored.content().equals(known.stored().content())
+        ? CompletableFuture.completedFuture(null)
+        : await(stored.revision());
   }
 
   /**

@@ -53,10 +53,14 @@ final class UnreadKeys {
     this.views = views;
   }
 
+  static boolean isRecipeKey(Bytes key) {
+    return RECIPE_KEY.matcher(key.utf8()).find();
+  }
+
   private Set<Bytes> own() {
     return names.get().stream()
         .map(name -> prefix.concat(Bytes.utf8(name)))
-        .filter(key -> !RECIPE_KEY.matcher(key.utf8()).find())
+        .filter(key -> !isRecipeKey(key))
         .collect(Collectors.toCollection(TreeSet::new));
   }
 

@@ -6,6 +6,7 @@ import io.replistore.api.Revision;
 import io.replistore.api.admin.Admin;
 import io.replistore.api.admin.ClaimedItem;
 import io.replistore.api.admin.ConfigChange;
+import io.replistore.api.admin.ConfigSetting;
 import io.replistore.api.admin.ConfigStatus;
 import io.replistore.api.admin.DeadItem;
 import io.replistore.api.admin.JobSummary;
@@ -242,6 +243,11 @@ record StoreAdmin(ReplicatedStore store, AdminScope scope) implements Admin {
   @Override
   public ConfigValues values(Bytes prefix, Revision revision) {
     return new ConfigAdmin(scope).values(prefix, revision);
+  }
+
+  @Override
+  public List<ConfigSetting> settings(Bytes prefix) {
+    return new ConfigAdmin(scope).settings(prefix);
   }
 
   @Override

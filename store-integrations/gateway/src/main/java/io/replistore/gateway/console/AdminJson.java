@@ -3,10 +3,12 @@ package io.replistore.gateway.console;
 import io.replistore.api.Bytes;
 import io.replistore.api.Revision;
 import io.replistore.api.admin.ConfigChange;
+import io.replistore.api.admin.ConfigSetting;
 import io.replistore.api.admin.ConfigStatus;
 import io.replistore.api.admin.DeadItem;
 import io.replistore.api.admin.JobSummary;
 import io.replistore.api.coordination.FencingToken;
+import io.replistore.api.internal.SettingText;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.gateway.shaded.google.gson.Gson;
 import io.replistore.gateway.shaded.google.gson.GsonBuilder;
@@ -29,7 +31,11 @@ public final class AdminJson {
 
   private static final Gson PLAIN = plain();
   private static final Gson REVEALED =
-      PLAIN.newBuilder().registerTypeAdapter(JobSummary.class, as(AdminJson::job)).create();
+      PLAIN
+          .newBuilder()
+          .registerTypeAdapter(JobSummary.class, as(AdminJson::job))
+          .registerTypeAdapter(ConfigSetting.class, as(AdminJson::setting))
+          .create();
   private static final Gson MASKED =
       REVEALED
           .newBuilder()
@@ -37,6 +43,9 @@ public final class AdminJson {
           .registerTypeAdapter(ConfigChange.Edit.class, masking("before", "after"))
           .registerTypeAdapter(ConfigStatus.class, masking("rejection"))
           .registerTypeAdapter(ShownValues.Value.class, masking("value"))
+          .registerTypeAdapter(
+              ConfigSetting.class,
+              as((ConfigSetting one) -> masked(setting(one), "defaultValue", "effectiveValue")))
           .create();
 
   private AdminJson() {}
@@ -74,6 +83,12 @@ public final class AdminJson {
     return json;
   }
 
+  private static JsonObject setting(ConfigSetting setting) {
+    JsonObject json = PLAIN.toJsonTree(setting).getAsJsonObject();
+    SettingText.note(setting, name -> name).ifPresent(note -> json.addProperty("note", note));
+    return json;
+  }
+
   /** A handler's error may quote the value. */
   private static JsonObject maskedDeadItem(DeadItem item) {
     JsonObject json = PLAIN.toJsonTree(item).getAsJsonObject();
@@ -85,10 +100,11 @@ public final class AdminJson {
   }
 
   private static JsonSerializer<Object> masking(String... fields) {
-    return (value, type, context) -> {
-      JsonObject json = PLAIN.toJsonTree(value).getAsJsonObject();
-      Stream.of(fields).filter(json::has).forEach(field -> json.addProperty(field, MASK));
-      return json;
-    };
+    return as(value -> masked(PLAIN.toJsonTree(value).getAsJsonObject(), fields));
+  }
+
+  private static JsonObject masked(JsonObject json, String... fields) {
+    Stream.of(fields).filter(json::has).forEach(field -> json.addProperty(field, MASK));
+    return json;
   }
 }

@@ -13,6 +13,7 @@ import io.replistore.api.error.GuardFailedException;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.RequestException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.SettingText;
 import io.replistore.gateway.console.AdminJson;
 import io.replistore.gateway.console.ApplicationOverview;
 import io.replistore.gateway.console.ShownValues;
@@ -21,7 +22,11 @@ import io.replistore.gateway.service.Caller;
 import io.replistore.gateway.shaded.grpc.Status;
 import io.replistore.gateway.translate.ErrorMapping;
 import io.replistore.gateway.translate.Outcomes;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
@@ -70,8 +75,7 @@ public final class AdminPages {
 
   private static final Map<String, Route> CONFIG_CHANGES =
       Map.ofEntries(
-          entry(
-              "change", (admin, q) -> admin.change(q.bytes("prefix"), q.revision("seen"), q::edit)),
+          entry("change", AdminPages::change),
           entry(
               "revert",
               (admin, q) ->
@@ -85,6 +89,9 @@ public final class AdminPages {
   private interface Route {
     Object call(Admin admin, ConsoleQuery query);
   }
+
+  /** The warnings are a field beside the result, whose form scripts rely on. */
+  private record WithWarnings(Object result, List<String> warnings) {}
 
   public AdminPages(AdminAccess access, boolean hasOperations, boolean hasConfigChanges) {
     this.access = access;
@@ -104,9 +111,17 @@ public final class AdminPages {
   private static Object values(Admin admin, ConsoleQuery query) {
     Bytes prefix = query.bytes("prefix");
     ConfigVersion<ConfigValues> now = admin.values(prefix);
-    return ShownValues.of(
-        now,
-        query.has("revision") ? admin.values(prefix, query.revision("revision")) : now.value());
+    return query.has("revision")
+        ? ShownValues.of(now, admin.values(prefix, query.revision("revision")), List.of())
+        : ShownValues.of(now, now.value(), admin.settings(prefix));
+  }
+
+  private static Object change(Admin admin, ConsoleQuery query) {
+    Bytes prefix = query.bytes("prefix");
+    Set<String> names = new HashSet<>();
+    Revision made =
+        admin.change(prefix, query.revision("seen"), edit -> names.addAll(query.edit(edit)));
+    return new WithWarnings(made, SettingText.warnings(admin, prefix, names, name -> name));
   }
 
   private static Object revert(Admin admin, ConsoleQuery query) {
@@ -163,16 +178,17 @@ public final class AdminPages {
 
   private Function<Admin, String> json(Route route, ConsoleQuery query) {
     boolean reveals = query.revealsValues();
-    return admin ->
-        AdminJson.of(
-            Map.of(
-                "result",
-                route.call(admin, query),
-                "hasOperations",
-                hasOperations,
-                "hasConfigChanges",
-                hasConfigChanges),
-            reveals);
+    return admin -> {
+      Object result = route.call(admin, query);
+      Map<String, Object> body =
+          new HashMap<>(
+              result instanceof WithWarnings warned
+                  ? Map.of("result", warned.result(), "warnings", warned.warnings())
+                  : Map.of("result", result));
+      body.put("hasOperations", hasOperations);
+      body.put("hasConfigChanges", hasConfigChanges);
+      return AdminJson.of(body, reveals);
+    };
   }
 
   private static void respond(ConsoleQuery query, CompletableFuture<String> response) {

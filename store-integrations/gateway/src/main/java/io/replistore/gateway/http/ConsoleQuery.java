@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.function.Function;
@@ -63,12 +64,17 @@ record ConsoleQuery(Exchange exchange, Bytes body) {
     return Revision.of(number(name));
   }
 
-  /** Applies the body. A parser's message could quote a value, so the rejection omits it. */
-  void edit(ConfigEdit edit) {
+  /**
+   * Applies the body, and returns its names. A parser's message could quote a value, so the
+   * rejection omits it.
+   */
+  List<String> edit(ConfigEdit edit) {
+    List<String> names = new ArrayList<>();
     try (JsonReader json = new JsonReader(new StringReader(Codec.utf8().decode(body)))) {
       json.beginObject();
       while (json.hasNext()) {
         String name = json.nextName();
+        names.add(name);
         if (json.peek() == JsonToken.NULL) {
           json.nextNull();
           edit.delete(name);
@@ -78,6 +84,7 @@ record ConsoleQuery(Exchange exchange, Bytes body) {
       }
       json.endObject();
       JsonToken unused = json.peek(); // Throws if more text follows.
+      return names;
     } catch (IOException | IllegalStateException | StoreException | IllegalArgumentException e) {
       throw invalid(
           "body",

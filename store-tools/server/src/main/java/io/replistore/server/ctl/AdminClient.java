@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class AdminClient {
   private static final Set<String> BASE64_FIELDS =
-      Set.of("prefix", "value", "valueStart", "before", "after");
+      Set.of("prefix", "value", "valueStart", "before", "after", "defaultValue", "effectiveValue");
   private static final String MASK = "******";
 
   private final Endpoint endpoint;
@@ -56,7 +56,7 @@ final class AdminClient {
   }
 
   JsonElement view(String route, String query) {
-    return send(request(route, query), "");
+    return send(request(route, query), "").get("result");
   }
 
   /** Reads pages until there are no more, or it has {@code limit} items. */
@@ -74,6 +74,11 @@ final class AdminClient {
   }
 
   JsonElement operate(String route, String query, String body) {
+    return post(route, query, body).get("result");
+  }
+
+  /** Runs an operation, and returns the whole response. */
+  JsonObject post(String route, String query, String body) {
     return send(
         request(route, query)
             .header("Replistore-Console", "ctl")
@@ -98,9 +103,9 @@ final class AdminClient {
     }
   }
 
-  private JsonElement send(HttpRequest.Builder request, String ifUnknown) {
+  private JsonObject send(HttpRequest.Builder request, String ifUnknown) {
     try {
-      return result(http.send(request.build(), HttpResponse.BodyHandlers.ofString()));
+      return body(http.send(request.build(), HttpResponse.BodyHandlers.ofString()));
     } catch (ConnectException e) {
       // As gRPC reports it, so that the next endpoint is tried.
       throw Status.UNAVAILABLE
@@ -121,7 +126,7 @@ final class AdminClient {
     }
   }
 
-  private JsonElement result(HttpResponse<String> response) {
+  private JsonObject body(HttpResponse<String> response) {
     if (response.statusCode() == 404) {
       throw new CtlException(
           endpoint.address()
@@ -137,7 +142,7 @@ final class AdminClient {
     }
     if (response.statusCode() == 200 && body.has("result")) {
       decode(body);
-      return body.get("result");
+      return body;
     }
     throw new CtlException(
         body.get("message") instanceof JsonPrimitive message

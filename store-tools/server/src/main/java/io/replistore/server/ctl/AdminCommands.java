@@ -225,7 +225,7 @@ final class AdminCommands {
 
   @Command(
       description =
-          "Shows the values of a configuration, or those that a revert to REVISION would leave.")
+          "Shows the values of a configuration and what this member reads, or the values that a revert to REVISION would leave.")
   void values(
       @Parameters(paramLabel = "PREFIX") String prefix,
       @Parameters(paramLabel = "REVISION", arity = "0..1") @Nullable Long revision) {
@@ -233,7 +233,17 @@ final class AdminCommands {
         client
             .view("values", bytes("prefix", prefix) + parameter("revision", revision))
             .getAsJsonObject();
-    output.table(values, "values", "name value");
+    boolean showsSettings =
+        !output.isJson() && values.get("settings") instanceof JsonArray all && !all.isEmpty();
+    if (!showsSettings || !values.getAsJsonArray("values").isEmpty()) {
+      output.table(values, "values", "name value");
+    }
+    if (showsSettings) {
+      // The name is not the first column, so that a script finds each stored name only once.
+      output.note(values.getAsJsonArray("values").isEmpty() ? "No values are stored." : "");
+      output.table(
+          values, "settings", "state name type default=defaultValue inEffect=effectiveValue note");
+    }
     if (revision == null) { // A preview does not show the current values that --seen stands for.
       output.note("To change this configuration, pass --seen " + text(values, "revision"));
     }
@@ -262,8 +272,8 @@ final class AdminCommands {
     if (edits.isEmpty()) {
       throw new CtlException("change needs --put NAME=VALUE or --delete NAME");
     }
-    JsonElement revision = client.operate("change", version(prefix, seen), edits.toString());
-    output.done(revision, "Changed at revision " + revision.getAsString());
+    JsonObject response = client.post("change", version(prefix, seen), edits.toString());
+    output.doneWithWarnings(response, "Changed at revision " + text(response, "result"));
   }
 
   @Command(description = "Restores a version of a configuration.")

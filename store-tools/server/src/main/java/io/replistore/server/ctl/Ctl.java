@@ -1,5 +1,8 @@
 package io.replistore.server.ctl;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.replistore.gateway.shaded.grpc.Status;
 import io.replistore.gateway.shaded.grpc.StatusRuntimeException;
 import java.io.PrintStream;
@@ -12,10 +15,27 @@ import java.util.function.Consumer;
 public final class Ctl {
   private final Arguments arguments;
   private final PrintStream out;
+  private final PrintStream err;
 
-  private Ctl(Arguments arguments, PrintStream out) {
+  private Ctl(Arguments arguments, PrintStream out, PrintStream err) {
     this.arguments = arguments;
     this.out = out;
+    this.err = err;
+  }
+
+  /** Runs the last {@code arguments} of this process; returns the exit code. */
+  public static int runProcess(List<String> arguments) {
+    TypedArguments typed = TypedArguments.ofThisProcess();
+    // Without a locale, the JVM would print a question mark for each character beyond ASCII.
+    boolean isAscii = typed.charset().equals(US_ASCII);
+    PrintStream out = isAscii ? new PrintStream(System.out, true, UTF_8) : System.out;
+    PrintStream err = isAscii ? new PrintStream(System.err, true, UTF_8) : System.err;
+    try {
+      return run(typed.restore(arguments), System.getenv(), out, err);
+    } catch (CtlException e) {
+      err.println("Error: " + e.getMessage());
+      return 1;
+    }
   }
 
   /** Runs {@code arguments}; returns the exit code. */
@@ -28,14 +48,16 @@ public final class Ctl {
       return 0;
     }
     try {
-      return new Ctl(syntax.parse(arguments, environment), out).run(syntax, admin);
+      return new Ctl(syntax.parse(arguments, environment), out, err).run(syntax, admin);
     } catch (CtlException e) {
-      err.println(Output.printable("Error: " + e.getMessage()));
+      err.println(Output.printable(syntax.withoutSecrets("Error: " + e.getMessage(), arguments)));
     } catch (StatusRuntimeException e) {
       Status status = e.getStatus();
       err.println(
-          "Error: "
-              + (status.getDescription() == null ? status.getCode() : status.getDescription()));
+          syntax.withoutSecrets(
+              "Error: "
+                  + (status.getDescription() == null ? status.getCode() : status.getDescription()),
+              arguments));
     }
     return 1;
   }
@@ -53,7 +75,8 @@ public final class Ctl {
       default ->
           onFirstReachable(
               endpoint -> {
-                admin.connect(new AdminClient(endpoint), new Output(out, arguments.isOn("json")));
+                admin.connect(
+                    new AdminClient(endpoint), new Output(out, err, arguments.isOn("json")));
                 syntax.runAdminCommand();
               });
     }

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Prints the result of an admin command, as a table or as JSON. */
-record Output(PrintStream out, boolean isJson) {
+record Output(PrintStream out, PrintStream err, boolean isJson) {
   private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
   private static final Set<String> SECONDS = Set.of("heldFor", "age", "oldestAge");
 
@@ -42,6 +42,18 @@ record Output(PrintStream out, boolean isJson) {
   /** Prints the result of an operation. */
   void done(JsonElement result, String text) {
     out.println(printable(isJson ? object("result", result).toString() : text));
+  }
+
+  /** Also prints the warnings of {@code response}, apart from the text that scripts read. */
+  void doneWithWarnings(JsonObject response, String text) {
+    JsonObject json = object("result", response.get("result"));
+    if (response.get("warnings") instanceof JsonArray warnings && !warnings.isEmpty()) {
+      json.add("warnings", warnings);
+    }
+    out.println(printable(isJson ? json.toString() : text));
+    if (!isJson && json.get("warnings") instanceof JsonArray warnings) {
+      warnings.forEach(warning -> err.println(printable("Warning: " + warning.getAsString())));
+    }
   }
 
   /** Prints a line under a table. */

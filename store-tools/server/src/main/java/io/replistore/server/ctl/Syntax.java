@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.ExecutionException;
@@ -16,9 +17,12 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.RunLast;
+import picocli.CommandLine.UnmatchedArgumentException;
 
 /** The commands and flags. As in etcdctl, a flag may precede its command. */
 final class Syntax {
+  private static final String MASK = "******";
+  private static final List<String> SECRETS = List.of("--user", "--password");
   private static final List<String> CONNECTION =
       List.of("endpoints", "cacert", "cert", "key", "command-timeout", "user", "password");
   private static final List<String> ETCD_VALUES = List.of("limit", "rev", "lease", "peer-urls");
@@ -152,7 +156,19 @@ final class Syntax {
   private ParseResult parse(List<String> arguments) {
     try {
       return root.parseArgs(arguments.toArray(String[]::new));
+    } catch (UnmatchedArgumentException e) {
+      // Its message quotes the arguments, which may be a password or a part of a value.
+      throw new CtlException(
+          e.getUnmatched().stream()
+                  .filter(word -> word.startsWith("-"))
+                  .findFirst()
+                  .map(flag -> "unknown flag " + flag.split("=", 2)[0])
+                  .orElse("too many arguments")
+              + "; see --help");
     } catch (ParameterException e) {
+      if (e.getArgSpec() instanceof OptionSpec flag && flag.longestName().equals("--put")) {
+        throw new CtlException("--put needs NAME=VALUE");
+      }
       String last = arguments.get(arguments.size() - 1);
       boolean lacksValue =
           e instanceof MissingParameterException missing
@@ -178,6 +194,37 @@ final class Syntax {
       }
     }
     return words;
+  }
+
+  /**
+   * Masks what may be a password in an error. A mistyped flag such as {@code -u} is taken for a
+   * word, and so is its value, and many errors quote a word.
+   */
+  String withoutSecrets(String error, List<String> arguments) {
+    for (int i = 0; i < arguments.size(); i++) {
+      String[] flag = arguments.get(i).split("=", 2);
+      boolean isKnown = isKnown(flag[0]);
+      if (!flag[0].matches("(?s)--?[a-zA-Z].*") || (isKnown && !SECRETS.contains(flag[0]))) {
+        continue;
+      }
+      if (flag.length > 1) {
+        error = error.replace(arguments.get(i), flag[0] + "=" + MASK);
+      } else if (!isKnown
+          && i + 1 < arguments.size()
+          && arguments.get(i + 1).matches("(?s)(?!--).+")) {
+        String value = Pattern.quote(arguments.get(i + 1));
+        error = error.replaceAll("(?<![\\w-])" + value + "(?![\\w-])", MASK);
+      }
+      if (!flag[0].startsWith("--") && flag[0].length() > 2) {
+        error = error.replace(flag[0], flag[0].substring(0, 2) + MASK); // as in -uroot:password
+      }
+    }
+    return error;
+  }
+
+  private boolean isKnown(String flag) {
+    return root.getSubcommands().values().stream()
+        .anyMatch(command -> command.getCommandSpec().optionsMap().containsKey(flag));
   }
 
   private static <T> List<T> concat(List<T> first, List<T> second) {

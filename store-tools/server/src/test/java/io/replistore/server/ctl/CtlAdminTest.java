@@ -236,6 +236,25 @@ class CtlAdminTest {
     assertThat(store.kv().get("/flags/url").utf8()).isEqualTo("a=b,c");
   }
 
+  @Test
+  void values_showWhatIsRead_andAChangeNamesWhatIsNot() {
+    store.coordination().config("/flags/", values -> values.flag("dry-run", false));
+    assertThat(run(0, "values /flags/")).contains("dry-run", "******").doesNotContain("false");
+    assertThat(run(0, "values /flags/ --reveal"))
+        .containsPattern("DEFAULT +dry-run +boolean +false +false");
+
+    assertThat(run(0, "change /flags/ --put dry_run=true" + seen()))
+        .startsWith("Changed at revision")
+        .contains("Warning: \"dry_run\": nothing on this instance reads it", "\"dry-run\"");
+    assertThat(json("change /flags/ --put dry_run=on" + seen()).keySet())
+        .containsExactly("result", "warnings");
+    assertThat(json("change /flags/ --put dry-run=on --delete dry_run" + seen()).keySet())
+        .containsExactly("result");
+    assertThat(run(0, "values /flags/ --reveal"))
+        .startsWith("NAME     VALUE\ndry-run  on\n")
+        .containsPattern("IN_EFFECT +dry-run +boolean +false +on");
+  }
+
   private String seen() {
     return " --seen " + json("values /flags/").get("revision").getAsString();
   }

@@ -95,6 +95,24 @@ class CtlTest {
   }
 
   @Test
+  void mistypedFlag_doesNotPrintThePassword() {
+    for (String line :
+        List.of(
+            "change /f/ --seen 1 --put a=b -u root:sesame",
+            "change /f/ --seen 1 --put a=b --usr=root:sesame",
+            "change /f/ --seen 1 --put a=b --user root sesame",
+            "change /f/ --seen 1 --put sesame",
+            "change /f/ --put a=b --seen --user=root:sesame",
+            "release -u root:sesame",
+            "values /f/ -uroot:sesame",
+            "-u=root:sesame get a",
+            "compact -uroot:sesame")) {
+      assertThat(run(1, line.split(" ", -1))).as(line).doesNotContain("sesame");
+    }
+    assertThat(run(1, "problems", "-u", "root:sesame")).contains("unknown flag -u;");
+  }
+
+  @Test
   void adminCommand_withoutTheConsole_namesTheOption() {
     assertThat(run(1, "jobs")).contains("does not serve /console/jobs", "--console");
     assertThat(run(0, "--help")).contains("get KEY", "dead-letters");

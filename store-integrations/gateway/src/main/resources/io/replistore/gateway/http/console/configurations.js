@@ -49,9 +49,9 @@ const revert = (visit, prefix, { revision }) => ({
   outcome: stored => `Revision ${number(stored)} has the values of revision ${number(revision)}.`,
 });
 
-const changeValues = (prefix, { values, revision }) => ({
+const changeValues = (prefix, settings, { revision }) => ({
   name: "change",
-  start: confirm => editValues(`Edit “${line(prefix)}”`, values, more => confirm({ ...more, label: "Apply" })),
+  start: confirm => editValues(`Edit “${line(prefix)}”`, settings, more => confirm({ ...more, label: "Apply" })),
   parameters: { prefix: btoa(prefix), seen: revision },
   label: "Edit values",
   question: `Change “${line(prefix)}”?`,
@@ -68,13 +68,47 @@ const erase = (prefix, { revision }) => ({
   outcome: () => "Erased the old versions.",
 });
 
+const USE = {
+  IN_EFFECT: ["good", "In effect"],
+  DEFAULT: ["good", "Default"],
+  UNKNOWN: ["note", "Not known"],
+  UNREAD: ["poor", "Not read"],
+  PENDING: ["poor", "Not applied"],
+  OVERRIDDEN: ["poor", "Overridden"],
+  READ_EARLY: ["poor", "Read too early"],
+  STALE: ["poor", "Needs a restart"],
+  FALLBACK: ["bad", "Fallen back"],
+};
+
+const valueOrDash = bytes => (bytes === undefined ? note("–") : value(bytes));
+const NAME = ["Name", ({ name }) => el("code", {}, label(name))];
+
+const VALUES = table(NAME, ["Value", each => value(each.value)]);
+
+const SETTINGS = table(
+  NAME,
+  ["Type", ({ type }) => (type ? label(type) : note("–"))],
+  ["Default", each => valueOrDash(each.defaultValue)],
+  ["Stored", each => valueOrDash(each.value)],
+  ["In effect", each => valueOrDash(each.effectiveValue)],
+  ["State", each => [each.state && status(...USE[each.state]), each.note && el("small", {}, each.note)]],
+);
+
+/** The names that this member reads or the store has, each with its stored `value`, if any. */
+function merged({ values, settings }) {
+  const all = new Map(settings.map(each => [each.name, each]));
+  values.forEach(each => all.set(each.name, { ...all.get(each.name), ...each }));
+  return [...all.values()];
+}
+
 function currentValues(visit, config, current) {
   const hasView = Boolean(config.inEffect) || config.rejection !== undefined;
   const obstacle = hasView ? !visit.hasConfigChanges && OFF : NO_VIEW;
-  const rows = table(["Name", ({ name }) => el("code", {}, label(name))], ["Value", each => value(each.value)]);
+  const settings = merged(current);
+  const rows = current.settings.length > 0 ? SETTINGS : VALUES;
   return [
-    heading("h2", "Values", !obstacle && visit.button(changeValues(visit.key, current), true)),
-    current.values.length > 0 ? rows(current.values) : empty("No values are stored."),
+    heading("h2", "Values", !obstacle && visit.button(changeValues(visit.key, settings, current), true)),
+    settings.length > 0 ? rows(settings) : empty("No values are stored."),
     obstacle && el("small", {}, obstacle),
   ];
 }

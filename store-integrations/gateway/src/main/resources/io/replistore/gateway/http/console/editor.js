@@ -19,14 +19,23 @@ const EDITS = table(
 
 export const difference = edits => (edits.length > 0 ? EDITS(edits) : note("No value differs from the current ones."));
 
-/** The controls for a stored value, or without one for a new value. */
-function row({ name, value } = {}) {
+/** What an empty field stands for. */
+function placeholderOf({ name, value, defaultValue }, text) {
+  if (name && value === undefined) {
+    return defaultValue === undefined ? "not set" : `default: ${defaultValue === MASK ? MASK : line(atob(defaultValue), 200) || "empty"}`;
+  }
+  return text === undefined && `${value === MASK ? MASK : "binary"} (unchanged)`;
+}
+
+/** The controls for a name that is stored or read, or without one for a new value. */
+function row(setting = {}) {
+  const { name, type, value } = setting;
   const typed = { autocapitalize: "off", autocomplete: "off", spellcheck: "false" };
   const text = value === MASK ? undefined : textOf(atob(value ?? ""));
-  const placeholder = text === undefined && `${value === MASK ? MASK : "binary"} (unchanged)`;
-  const title = name ? el("code", {}, label(name)) : el("input", { ...typed, placeholder: "Name", "aria-label": "Name" });
+  const placeholder = placeholderOf(setting, text);
+  const title = name ? el("div", {}, el("code", {}, label(name)), type && el("small", {}, label(type))) : el("input", { ...typed, placeholder: "Name", "aria-label": "Name" });
   const field = el("textarea", { ...typed, rows: 1, placeholder, "aria-label": name ?? "Value" }, text);
-  const remove = el("input", { type: "checkbox", "aria-label": `Delete ${name ?? "this value"}`, onchange: () => (field.disabled = remove.checked) });
+  const remove = el("input", { type: "checkbox", disabled: Boolean(name) && value === undefined, "aria-label": `Delete ${name ?? "this value"}`, onchange: () => (field.disabled = remove.checked) });
   const initial = field.value; // The browser has normalized its line breaks.
   return {
     element: el("div", { class: "setting" }, title, field, el("label", {}, remove, "Delete")),

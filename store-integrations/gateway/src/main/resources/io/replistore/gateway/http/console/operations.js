@@ -32,7 +32,8 @@ export function operate({ name, parameters, body, label, question, effect, detai
     async function run() {
       cancel.disabled = confirm.disabled = true;
       try {
-        end(outcome((await admin(name, { ...common, ...parameters }, "POST", body)).result));
+        const { result, warnings = [] } = await admin(name, { ...common, ...parameters }, "POST", body);
+        end([outcome(result), ...warnings.map(text => `Warning: ${text}.`)].join("\n"));
         dispatchEvent(new Event("operation"));
       } catch (failure) {
         const isStale = failure.code === ABORTED && parameters.seen !== undefined;

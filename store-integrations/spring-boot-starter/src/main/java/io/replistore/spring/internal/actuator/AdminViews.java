@@ -3,6 +3,7 @@ package io.replistore.spring.internal.actuator;
 import io.replistore.api.Bytes;
 import io.replistore.api.admin.Admin;
 import io.replistore.api.admin.ConfigChange;
+import io.replistore.api.admin.ConfigSetting;
 import io.replistore.api.admin.ConfigStatus;
 import io.replistore.api.admin.DeadItem;
 import io.replistore.api.admin.LockKind;
@@ -140,6 +141,8 @@ final class AdminViews {
         request.optional("revision").isPresent()
             ? caller.admin().values(prefix, request.revision("revision"))
             : now.value();
+    List<ConfigSetting> settings =
+        request.optional("revision").isPresent() ? List.of() : caller.admin().settings(prefix);
     ValueMask mask = caller.mask();
     Function<String, Map<String, Object>> item =
         name ->
@@ -152,6 +155,11 @@ final class AdminViews {
         new Fields()
             .put("seen", now.revision())
             .put("items", values.names().stream().map(item).toList())
+            .put(
+                "settings",
+                settings.stream()
+                    .map(one -> RecipeJson.setting(one, prefix, mask, names(caller, request)))
+                    .toList())
             .toMap());
   }
 

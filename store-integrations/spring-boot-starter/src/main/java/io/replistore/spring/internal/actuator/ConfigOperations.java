@@ -2,11 +2,16 @@ package io.replistore.spring.internal.actuator;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.Revision;
+import io.replistore.api.config.ConfigEdit;
 import io.replistore.api.error.ConfigRejectedException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.SettingText;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** The operations on a configuration. */
@@ -53,25 +58,37 @@ final class ConfigOperations {
     Bytes prefix = Bytes.utf8(request.text("prefix"));
     Revision seen = request.revision("seen");
     Map<String, String> puts = puts(request);
-    return write(
-        caller,
-        prefix,
-        puts,
-        "these values",
-        "correct them",
-        () ->
-            caller
-                .admin()
-                .change(
-                    prefix,
-                    seen,
-                    edit -> {
-                      lines(request, "delete").stream()
-                          .filter(name -> !name.isBlank())
-                          .map(String::strip)
-                          .forEach(edit::delete);
-                      puts.forEach(edit::put);
-                    }));
+    List<String> deletes =
+        lines(request, "delete").stream()
+            .filter(name -> !name.isBlank())
+            .map(String::strip)
+            .toList();
+    Consumer<ConfigEdit> edits =
+        edit -> {
+          deletes.forEach(edit::delete);
+          puts.forEach(edit::put);
+        };
+    Map<String, Object> response =
+        new LinkedHashMap<>(
+            write(
+                caller,
+                prefix,
+                puts,
+                "these values",
+                "correct them",
+                () -> caller.admin().change(prefix, seen, edits)));
+    Set<String> sent = new HashSet<>(deletes);
+    sent.addAll(puts.keySet());
+    List<String> warnings =
+        SettingText.warnings(
+            caller.admin(),
+            prefix,
+            sent,
+            name -> sent.contains(name) ? name : caller.mask().name(name, request));
+    if (!warnings.isEmpty()) {
+      response.put("warnings", warnings);
+    }
+    return response;
   }
 
   /** Takes lines, because Spring Boot passes no JSON objects or arrays to an endpoint. */

@@ -4,6 +4,7 @@ import io.replistore.api.Bytes;
 import io.replistore.api.admin.Admin;
 import io.replistore.api.admin.ClaimedItem;
 import io.replistore.api.admin.ConfigChange;
+import io.replistore.api.admin.ConfigSetting;
 import io.replistore.api.admin.ConfigStatus;
 import io.replistore.api.admin.DeadItem;
 import io.replistore.api.admin.JobSummary;
@@ -12,8 +13,10 @@ import io.replistore.api.admin.PartitionGroupStatus;
 import io.replistore.api.admin.QueueStatus;
 import io.replistore.api.admin.Usage;
 import io.replistore.api.coordination.DeadLetter;
+import io.replistore.api.internal.SettingText;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /** The records of {@link Admin} as JSON objects. {@code names} masks keys and recipe names. */
@@ -138,6 +141,20 @@ final class RecipeJson {
             "rejection",
             status.rejection().map(why -> caller.maskRejection(status.prefix(), Map.of(), why)))
         .put("unread", status.unread().stream().map(names).toList())
+        .toMap();
+  }
+
+  static Map<String, Object> setting(
+      ConfigSetting setting, Bytes prefix, ValueMask mask, UnaryOperator<String> names) {
+    Function<Bytes, String> shown = value -> mask.setting(prefix, setting.name(), value);
+    return new Fields()
+        .put("name", names.apply(setting.name()))
+        .put("type", setting.type())
+        .put("defaultValue", setting.defaultValue().map(shown))
+        .put("effectiveValue", setting.effectiveValue().map(shown))
+        .put("state", setting.state().name())
+        .put("related", setting.related().map(names))
+        .put("note", SettingText.note(setting, names))
         .toMap();
   }
 

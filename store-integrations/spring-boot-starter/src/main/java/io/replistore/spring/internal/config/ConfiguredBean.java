@@ -1,28 +1,44 @@
 package io.replistore.spring.internal.config;
 
+import io.replistore.spring.internal.config.Declaration.Origin;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.BindMethod;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.core.ResolvableType;
 import org.springframework.util.ReflectionUtils;
 import org.springframework.util.function.SingletonSupplier;
 
 /** The properties that a bean receives when it is created, as far as its annotations show. */
 final class ConfiguredBean {
+  private static final Pattern SHARED_TYPE = Pattern.compile("(java|org\\.springframework)\\..*");
+
+  private static final Pattern SHARED_PREFIX =
+      Pattern.compile("(spring|management|replistore)(\\..*)?");
+
+  /** A placeholder without nested ones, with its name and its default. */
+  private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([^${}:]+)(?::([^{}]*))?}");
+
   private final String name;
   private final Class<?> type;
   private final RootBeanDefinition definition;
   private final @Nullable ConfigurationPropertyName prefix;
+  private final boolean ignoresInvalid;
 
   /** Found on first use, because most starts do not need them. */
   private final Supplier<List<String>> texts = SingletonSupplier.of(this::findTexts);
@@ -36,6 +52,7 @@ final class ConfiguredBean {
     this.type = type;
     this.definition = definition;
     this.prefix = bound == null ? null : StoredInputs.relaxed(bound.prefix());
+    this.ignoresInvalid = bound != null && bound.ignoreInvalidFields();
   }
 
   private List<String> findTexts() {
@@ -95,6 +112,51 @@ final class ConfiguredBean {
         && ("$" + frame.getMethodName() + "$").contains("$" + factory.getName() + "$");
   }
 
+  static boolean isSharedType(Class<?> type) {
+    return SHARED_TYPE.matcher(type.getName()).matches();
+  }
+
+  /** Whether the application has written it, as opposed to Spring or this starter. */
+  private boolean isOwn() {
+    Method factory = definition.getResolvedFactoryMethod();
+    return !isSharedType(factory == null ? type : factory.getDeclaringClass())
+        && (prefix == null || !SHARED_PREFIX.matcher(prefix.toString()).matches());
+  }
+
+  /** Adds the properties that it receives. {@code blank} is an instance with its defaults. */
+  void declare(Declarations all, StoredInputs inputs, Supplier<Optional<Object>> blank) {
+    Origin origin = new Origin(isOwn(), false);
+    if (prefix != null) {
+      all.addClass(prefix, type, isBoundBySetters(), blank, new Origin(isOwn(), ignoresInvalid));
+    }
+    Map<String, ResolvableType> types = new HashMap<>();
+    Map<String, String> defaults = new HashMap<>();
+    for (InjectedValue value : InjectedValue.of(type, definition.getResolvedFactoryMethod())) {
+      Matcher whole = PLACEHOLDER.matcher(value.expression());
+      if (whole.matches()) {
+        types.putIfAbsent(whole.group(1), value.target().getResolvableType());
+      }
+    }
+    String written = String.join("\n", texts.get());
+    PLACEHOLDER
+        .matcher(written)
+        .results()
+        .filter(one -> one.group(2) != null)
+        .forEach(one -> defaults.putIfAbsent(one.group(1), one.group(2)));
+    for (String property : inputs.placeholdersIn(allTexts(inputs))) {
+      // Spring also looks up a whole placeholder with its default.
+      if (!property.contains(":")) {
+        all.add(
+            new Declaration(
+                property,
+                types.getOrDefault(property, ResolvableType.forClass(String.class)),
+                () -> Optional.ofNullable(defaults.get(property)),
+                null,
+                written.contains("${" + property) ? origin : origin.unlisted()));
+      }
+    }
+  }
+
   /**
    * Tests whether it receives a property, directly or through the placeholders of {@code inputs}.
    */
@@ -114,10 +176,14 @@ final class ConfiguredBean {
   }
 
   private List<ConfigurationPropertyName> referenced(StoredInputs inputs) {
+    return inputs.referencedFrom(allTexts(inputs));
+  }
+
+  private List<String> allTexts(StoredInputs inputs) {
     List<String> all = new ArrayList<>(texts.get());
     if (prefix != null) {
       all.addAll(inputs.textsWithPlaceholders(prefix.toString()));
     }
-    return inputs.referencedFrom(all);
+    return all;
   }
 }

@@ -43,6 +43,11 @@ record DeclaredProperty(String name, Bindable<?> target, boolean isAssigned) {
                       true))
           .toList();
     }
+    return ofAccessors(type);
+  }
+
+  /** Those of an object that exists already, whatever its constructor. */
+  static List<DeclaredProperty> ofAccessors(Class<?> type) {
     return Stream.of(
             ReflectionUtils.getUniqueDeclaredMethods(type, ReflectionUtils.USER_DECLARED_METHODS))
         .filter(DeclaredProperty::isAccessor)

@@ -24,6 +24,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -70,6 +71,7 @@ public final class LiveViews {
     Function<Binder, T> creator = with.binding().creator(ROOT, type);
     PropertySources environment = with.context().getEnvironment().getPropertySources();
     boolean hasPropertySource = with.context().containsBean(StorePropertySource.BEAN);
+    LiveSettings settings = new LiveSettings(ROOT, type, with.binding().blank(type));
     AtomicBoolean hasPlaceholders = new AtomicBoolean();
     Set<String> warnings = ConcurrentHashMap.newKeySet();
     BiFunction<StoredProperties, ConfigValues, T> bind =
@@ -81,8 +83,9 @@ public final class LiveViews {
           try {
             T value = creator.apply(with.binding().binder(List.of(source), bound));
             stored.warn(read::contains, warnings);
-            stored.reportUnread(
-                values, property -> !read.contains(property) || stored.isSkippedFile(property));
+            Predicate<String> isRead = name -> read.contains(name) && !stored.isSkippedFile(name);
+            stored.report(
+                values, entry -> !isRead.test(entry.property()), () -> settings.of(stored, isRead));
             return value;
           } catch (BindException e) {
             ListGaps.rethrowGap(e);

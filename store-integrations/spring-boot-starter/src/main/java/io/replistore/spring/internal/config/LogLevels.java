@@ -2,6 +2,7 @@ package io.replistore.spring.internal.config;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Bindable;
@@ -27,6 +28,17 @@ final class LogLevels {
     return binder
         .bind("logging.level", Bindable.mapOf(String.class, LogLevel.class))
         .orElseGet(Map::of);
+  }
+
+  record Logging(Map<String, LogLevel> level) {}
+
+  static void declare(Declarations all) {
+    all.addClass(
+        StoredInputs.relaxed("logging"),
+        Logging.class,
+        false,
+        Optional::empty,
+        new Declaration.Origin(false, false));
   }
 
   /** Sets only the levels that differ, so that those set through the actuator stay. */

@@ -19,6 +19,11 @@ final class LookupProbe extends EnumerablePropertySource<Consumer<String>> {
   }
 
   @Override
+  public boolean containsProperty(String property) {
+    return getProperty(property) != null;
+  }
+
+  @Override
   public @Nullable Object getProperty(String property) {
     source.accept(property);
     return null;

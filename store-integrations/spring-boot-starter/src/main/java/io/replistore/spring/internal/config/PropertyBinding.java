@@ -4,9 +4,11 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -28,6 +30,7 @@ import org.springframework.boot.convert.ApplicationConversionService;
 import org.springframework.boot.validation.MessageInterpolatorFactory;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.convert.ConversionService;
 import org.springframework.core.convert.support.DefaultConversionService;
@@ -36,6 +39,7 @@ import org.springframework.core.env.MutablePropertySources;
 import org.springframework.core.env.PropertySource;
 import org.springframework.format.support.FormattingConversionService;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.function.SingletonSupplier;
 import org.springframework.validation.Validator;
 import org.springframework.validation.annotation.Validated;
 import org.springframework.validation.beanvalidation.LocalValidatorFactoryBean;
@@ -124,6 +128,21 @@ final class PropertyBinding {
     Validator[] validators = validators(type, isValidated);
     return binder ->
         binder.bindOrCreate(options.prefix(), Bindable.of(type), handler(options, validators));
+  }
+
+  /** An instance with the defaults of {@code type}, created on first use if that is possible. */
+  Supplier<Optional<Object>> blank(Class<?> type) {
+    return SingletonSupplier.of(
+        () -> {
+          try {
+            return LifeCycles.needsCleanup(ResolvableType.forClass(type))
+                ? Optional.empty()
+                : Optional.<Object>of(
+                    binder(List.of(), new BoundValues(List.of())).bindOrCreate("blank", type));
+          } catch (RuntimeException | LinkageError e) {
+            return Optional.empty(); // The constructor requires a property.
+          }
+        });
   }
 
   /** As much of {@link #trial} as is possible without an instance. */

@@ -107,6 +107,21 @@ final class StaleProperties {
     return names;
   }
 
+  /** The value that a bean still has; empty if it has none. */
+  record Held(boolean isKnown, Optional<String> value) {}
+
+  /** The {@link #names}, each with its older value unless beans differ in it. */
+  Map<String, Held> values() {
+    Held unknown = new Held(false, Optional.empty());
+    Map<String, Held> all = new HashMap<>();
+    for (Map<String, Optional<String>> values : held.values()) {
+      values.forEach(
+          (name, old) -> all.merge(name, new Held(true, old), (a, b) -> a.equals(b) ? a : unknown));
+    }
+    names().forEach(name -> all.putIfAbsent(name, unknown));
+    return all;
+  }
+
   /** False if they only await a restart, as is normal for beans that follow no changes. */
   boolean needAttention() {
     return !unrefreshed.isEmpty() || !Collections.disjoint(names(), missed.keySet());

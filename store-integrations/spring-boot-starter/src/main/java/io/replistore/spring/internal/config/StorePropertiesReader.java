@@ -6,13 +6,18 @@ import io.replistore.core.recipes.config.RequiredConfigReader;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,6 +63,8 @@ final class StorePropertiesReader implements RequiredConfigReader<Map<String, Ob
   private final Set<Trial> passed = ConcurrentHashMap.newKeySet();
   private final Misspellings misspellings = new Misspellings();
   private final List<ConfiguredBean> configured = new ArrayList<>();
+  private final Map<String, Supplier<Optional<Object>>> blanks = new HashMap<>();
+  private final Function<Map<String, Object>, PropertySettings.Use> use;
   private final Set<String> warnings = ConcurrentHashMap.newKeySet();
 
   /** Saves decrypting a version again for each use. */
@@ -82,8 +89,13 @@ final class StorePropertiesReader implements RequiredConfigReader<Map<String, Ob
   private record ClassTrial(
       String prefix, Trial full, Trial setters, boolean mayRequireProperties) {}
 
+  /** {@code use} returns what has become of some valid properties. */
   StorePropertiesReader(
-      String prefix, ConfigurableApplicationContext context, PropertyBinding binding) {
+      String prefix,
+      ConfigurableApplicationContext context,
+      PropertyBinding binding,
+      Function<Map<String, Object>, PropertySettings.Use> use) {
+    this.use = use;
     this.prefix = prefix;
     this.environment = context.getEnvironment().getPropertySources();
     this.binding = binding;
@@ -140,6 +152,9 @@ final class StorePropertiesReader implements RequiredConfigReader<Map<String, Ob
       Trial declarations = trial(binding.declarationTrial(type, bound, isValidated));
       classes.add(new ClassTrial(bound.prefix(), declarations, setters, isValidated));
     } else {
+      if (factory == null) { // A Bean method may set other defaults.
+        blanks.put(name, binding.blank(type));
+      }
       Consumer<Binder> instance = binding.trial(type, bound, isValidated);
       classes.add(
           new ClassTrial(
@@ -217,12 +232,38 @@ final class StorePropertiesReader implements RequiredConfigReader<Map<String, Ob
     if (!problems.isEmpty()) {
       throw StoredProperties.rejection(problems);
     }
-    stored.reportUnread(
-        values,
+    Predicate<String> isUnread =
         misspellings
             .given(inputs.textsWithPlaceholders())
-            .or(name -> stored.isFile(name) && !isDeclared.test(name)));
+            .or(name -> stored.isFile(name) && !isDeclared.test(name));
+    Set<String> overridden = overridden(stored);
+    stored.report(
+        values,
+        entry -> isUnread.test(entry.property()) || overridden.contains(entry.name()),
+        () ->
+            new PropertySettings(sourcesWith(stored.asMap()), use.apply(stored.asMap()))
+                .of(matches(stored)));
     return stored.asMap();
+  }
+
+  /** The keys that another spelling overrides. */
+  private Set<String> overridden(StoredProperties stored) {
+    return KeyMatches.hasSeveralSpellings(stored)
+        ? matches(stored).stream()
+            .filter(match -> match.winner() != null)
+            .map(KeyMatches.Match::name)
+            .collect(Collectors.toSet())
+        : Set.of();
+  }
+
+  private List<KeyMatches.Match> matches(StoredProperties stored) {
+    Declarations declarations = new Declarations(stored);
+    StoredInputs inputs = inputs(stored.asMap());
+    LogLevels.declare(declarations);
+    for (ConfiguredBean bean : configured) {
+      bean.declare(declarations, inputs, blanks.getOrDefault(bean.name(), Optional::empty));
+    }
+    return KeyMatches.of(stored, declarations.all());
   }
 
   private List<String> classProblems(

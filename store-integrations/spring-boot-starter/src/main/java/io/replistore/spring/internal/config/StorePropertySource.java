@@ -14,6 +14,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,10 +42,12 @@ public final class StorePropertySource
         SmartInitializingSingleton,
         DisposableBean {
   public static final String BEAN = "replistorePropertySource";
+  public static final String PREFIX = "replistore.config.prefix";
   static final String NAME = "replistore";
 
   private static final Logger log = LoggerFactory.getLogger(StorePropertySource.class);
   private static final int NAMES_MAX = 100;
+  private static final long APPLY_MILLIS_MAX = 1_000;
 
   private final ConfigurableApplicationContext context;
   private final LiveViews live;
@@ -71,6 +77,24 @@ public final class StorePropertySource
 
   private volatile Staleness staleness = new Staleness(List.of(), false);
 
+  /** Tests whether a property was read before the store opened. */
+  @GuardedBy("this")
+  private Predicate<String> isEarly;
+
+  private volatile Progress progress =
+      new Progress(
+          Map.of(),
+          new PropertySettings.Use(Map.of(), Map.of(), Map.of(), Set.of(), name -> false),
+          new CompletableFuture<>());
+
+  /**
+   * For operators, who must not wait for a refresh that hangs.
+   *
+   * @param replaced completes when there is a newer one
+   */
+  private record Progress(
+      Map<String, Object> stored, PropertySettings.Use use, CompletableFuture<Void> replaced) {}
+
   /** The properties whose stored values have not reached all beans. */
   public record Staleness(List<String> names, boolean needsAttention) {}
 
@@ -78,7 +102,8 @@ public final class StorePropertySource
       String prefix, ConfigurableApplicationContext context, LiveViews live) {
     this.context = context;
     this.live = live;
-    this.reader = new StorePropertiesReader(prefix, context, live.binding());
+    this.isEarly = EarlyReads.end(context.getEnvironment()); // before the checks read anything
+    this.reader = new StorePropertiesReader(prefix, context, live.binding(), this::useOf);
     this.logLevels = new LogLevels(context);
     this.view = live.open(prefix, reader, reader::relax, true);
     this.ready = view.ready();
@@ -102,6 +127,12 @@ public final class StorePropertySource
 
   @Override
   public synchronized void initialize(ListableBeanFactory beans) {
+    // A binder does not look up nested properties that no source has.
+    List<ConfiguredBean> created =
+        reader.beans().stream()
+            .filter(bean -> context.getBeanFactory().containsSingleton(bean.name()))
+            .toList();
+    isEarly = isEarly.or(name -> created.stream().anyMatch(bean -> bean.isBoundTo(name)));
     boolean isCurrent = isCurrent();
     Optional<ConfigVersion<Map<String, Object>>> found = ConfigStartup.current(view);
     if (found.isPresent() && view instanceof StoreConfig<Map<String, Object>> config) {
@@ -186,6 +217,14 @@ public final class StorePropertySource
           RejectionText.of(now.names().toString()));
     }
     staleness = now;
+    Progress before = progress;
+    progress =
+        new Progress(
+            stored.value(),
+            new PropertySettings.Use(
+                applied.value(), inEffect.value(), stale.values(), fallbacks(), isEarly),
+            new CompletableFuture<>());
+    before.replaced().complete(null);
     if (view instanceof StoreConfig<Map<String, Object>> config) {
       config.reportUse(
           inEffect,
@@ -195,6 +234,21 @@ public final class StorePropertySource
               : new ConfigRejection(
                   stored.revision(), new IllegalArgumentException(start.reason())));
     }
+  }
+
+  /** Waits briefly if the view is ahead of the environment. */
+  private PropertySettings.Use useOf(Map<String, Object> stored) {
+    long endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(APPLY_MILLIS_MAX);
+    try {
+      for (Progress now = progress; !now.stored().equals(stored); now = progress) {
+        now.replaced().get(endNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+      }
+    } catch (ExecutionException | TimeoutException e) {
+      // The values that the environment lacks are reported as pending.
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    return progress.use();
   }
 
   /** Never blocks. */

@@ -121,6 +121,11 @@ final class StoredInputs {
   }
 
   List<ConfigurationPropertyName> referencedFrom(List<String> texts) {
+    return placeholdersIn(texts).stream().map(StoredInputs::relaxed).toList();
+  }
+
+  /** The names that resolving {@code texts} looks up, as they are written. */
+  Set<String> placeholdersIn(List<String> texts) {
     BoundValues values = new BoundValues(sources);
     for (String text : texts) {
       try {
@@ -129,7 +134,7 @@ final class StoredInputs {
         // The names in a circular reference are recorded, and the binding reports it.
       }
     }
-    return values.referencedNames().stream().map(StoredInputs::relaxed).toList();
+    return values.referencedNames();
   }
 
   /** The values in the environment that have placeholders. */

@@ -1,6 +1,7 @@
 package io.replistore.spring.internal.config;
 
 import io.replistore.api.Bytes;
+import io.replistore.api.admin.ConfigSetting;
 import io.replistore.api.config.ConfigValues;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.recipes.config.RejectionText;
@@ -17,6 +18,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -49,11 +51,18 @@ final class StoredProperties {
 
   private final List<Entry> entries;
 
+  /** The name of the key that each property has its value from. */
+  private final Map<String, String> suppliers = new HashMap<>();
+
   /** The properties whose values look like a YAML or properties file. */
   private final Set<String> files = new HashSet<>();
 
   /** A stored value; {@code name} is its key without the prefix. */
-  private record Entry(String name, String property, Bytes value) {}
+  record Entry(String name, String property, Bytes value) {
+    String text() {
+      return StringUtils.trimLeadingCharacter(value.utf8(), '\uFEFF').strip();
+    }
+  }
 
   /** No values. */
   StoredProperties(String prefix) {
@@ -75,12 +84,13 @@ final class StoredProperties {
     this.root = root;
     this.entries = entries;
     for (Entry entry : entries) {
-      String value = StringUtils.trimLeadingCharacter(entry.value().utf8(), '\uFEFF').strip();
+      String value = entry.text();
       if ((value.lines().count() > 1 || FILE_NAME.matcher(entry.name()).find())
           && FILE_LINE.matcher(value).find()) {
         files.add(entry.property());
       }
       properties.put(entry.property(), value);
+      suppliers.put(entry.property(), entry.name());
       descriptions.put(
           ConfigurationPropertyName.adapt(entry.property(), '.'),
           key(entry) + " has an invalid value");
@@ -144,14 +154,30 @@ final class StoredProperties {
         && properties.keySet().stream().anyMatch(other -> other.startsWith(property + "."));
   }
 
-  /** Reports the keys among {@code values} whose property {@code isUnread}. */
-  void reportUnread(ConfigValues values, Predicate<String> isUnread) {
-    TrackedValues.reportUnread(
+  List<Entry> entries() {
+    return entries;
+  }
+
+  /** The name under which {@code property} can be stored. */
+  String keyOf(String property) {
+    return property.substring(root.length());
+  }
+
+  /** Whether another key has the same property, as {@code a/b} has that of {@code a.b}. */
+  boolean isReplaced(Entry entry) {
+    return !entry.name().equals(suppliers.get(entry.property()));
+  }
+
+  /** Reports which keys among {@code values} are unread, and how the others are used. */
+  void report(
+      ConfigValues values, Predicate<Entry> isUnread, Supplier<List<ConfigSetting>> settings) {
+    TrackedValues.report(
         values,
         entries.stream()
-            .filter(entry -> isUnread.test(entry.property()))
+            .filter(isUnread.or(this::isReplaced))
             .map(Entry::name)
-            .collect(Collectors.toSet()));
+            .collect(Collectors.toSet()),
+        settings);
   }
 
   /** A source of these properties that adds the names that are looked up to {@code read}. */

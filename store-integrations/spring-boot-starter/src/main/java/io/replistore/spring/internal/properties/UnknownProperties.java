@@ -1,6 +1,7 @@
 package io.replistore.spring.internal.properties;
 
 import io.replistore.api.error.InvalidConfigException;
+import io.replistore.api.internal.Names;
 import io.replistore.core.settings.Options;
 import io.replistore.core.settings.Typos;
 import java.util.List;
@@ -72,7 +73,7 @@ record UnknownProperties(Map<String, Class<?>> known, Set<String> set) {
     String closest = Typos.closest(spelling, known.keySet());
     Object underlying = source.getUnderlyingSource();
     boolean isVariable = underlying instanceof SystemEnvironmentPropertySource;
-    if (isVariable && Typos.distance(closest, spelling) == 0 && set.contains(closest)) {
+    if (isVariable && Names.distance(closest, spelling) == 0 && set.contains(closest)) {
       return; // REPLISTORE_DATA_DIRECTORY is listed as replistore.data.directory.
     }
     boolean isTypo =

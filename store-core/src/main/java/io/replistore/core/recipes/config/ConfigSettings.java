@@ -1,0 +1,120 @@
+package io.replistore.core.recipes.config;
+
+import io.replistore.api.Bytes;
+import io.replistore.api.admin.ConfigSetting;
+import io.replistore.api.admin.ConfigSetting.State;
+import io.replistore.api.internal.Names;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+
+/** Compares the stored values of a configuration with what the views on this instance use. */
+record ConfigSettings(StoredValues now) {
+  /** These limits bound the search for similar names, which is quadratic twice over. */
+  private static final int SUGGESTIONS_MAX = 100;
+
+  private static final int SUGGESTED_CHARS_MAX = 200;
+
+  /**
+   * @param views those whose prefix contains this one, or is inside it
+   */
+  List<ConfigSetting> of(List<StoreConfig<?>> views) {
+    Map<Bytes, ConfigSetting> all = new TreeMap<>();
+    BinaryOperator<ConfigSetting> first =
+        BinaryOperator.minBy(Comparator.comparing(ConfigSettings::precedence));
+    for (StoreConfig<?> view : views) {
+      of(view).forEach((name, setting) -> all.merge(Bytes.utf8(name), setting, first));
+    }
+    all.values().removeIf(one -> !isRead(one) && UnreadKeys.isRecipeKey(key(one.name())));
+    suggestNames(all);
+    return List.copyOf(all.values());
+  }
+
+  /** A view that lacks a value matters more than one that has it, unless it may not read it. */
+  private static State precedence(ConfigSetting setting) {
+    return setting.state() == State.PENDING && !isRead(setting) ? State.UNKNOWN : setting.state();
+  }
+
+  private static boolean isRead(ConfigSetting setting) {
+    return !setting.type().isEmpty()
+        || setting.effectiveValue().isPresent()
+        || setting.state() == State.DEFAULT;
+  }
+
+  private Map<String, ConfigSetting> of(StoreConfig<?> view) {
+    StoreConfig.Reading reading = view.reading();
+    Map<String, ConfigSetting> settings = new HashMap<>();
+    for (ConfigSetting used : reading.settings()) {
+      Optional<String> name = ownName(view, used.name());
+      Optional<Bytes> stored = name.flatMap(now.content()::find);
+      if (name.isEmpty() || (stored.isEmpty() && !isRead(used))) {
+        continue;
+      }
+      boolean isBehind =
+          reading.content().filter(one -> one.find(used.name()).equals(stored)).isEmpty()
+              && (used.state() == State.IN_EFFECT || used.state() == State.DEFAULT);
+      settings.put(
+          name.get(),
+          new ConfigSetting(
+              name.get(),
+              used.type(),
+              used.defaultValue(),
+              used.effectiveValue().filter(value -> reading.content().isPresent()),
+              isBehind ? State.PENDING : used.state(),
+              used.related().flatMap(other -> ownName(view, other))));
+    }
+    for (String name : now.content().names()) {
+      if (key(name).startsWith(view.prefix()) && !key(name).equals(view.prefix())) {
+        settings.putIfAbsent(
+            name,
+            new ConfigSetting(
+                name, "", Optional.empty(), Optional.empty(), State.PENDING, Optional.empty()));
+      }
+    }
+    return settings;
+  }
+
+  /** What this configuration calls the name of {@code view}; empty if the key is outside it. */
+  private Optional<String> ownName(StoreConfig<?> view, String name) {
+    return Optional.of(view.prefix().concat(Bytes.utf8(name)))
+        .filter(key -> key.startsWith(now.prefix()) && !key.equals(now.prefix()))
+        .map(key -> ConfigContent.name(now.prefix(), key).utf8());
+  }
+
+  private Bytes key(String name) {
+    return now.prefix().concat(Bytes.utf8(name));
+  }
+
+  /** Starts with the latest puts, because an operator has just typed those. */
+  private void suggestNames(Map<Bytes, ConfigSetting> all) {
+    List<String> known =
+        all.values().stream()
+            .filter(one -> isRead(one) && one.name().length() <= SUGGESTED_CHARS_MAX)
+            .map(ConfigSetting::name)
+            .toList();
+    List<ConfigSetting> unknown =
+        all.values().stream()
+            .filter(one -> one.state() == State.UNREAD || one.state() == State.UNKNOWN)
+            .filter(one -> !isRead(one) && one.name().length() <= SUGGESTED_CHARS_MAX)
+            .sorted(
+                Comparator.comparing((ConfigSetting one) -> now.modRevision(key(one.name())))
+                    .reversed())
+            .limit(SUGGESTIONS_MAX)
+            .toList();
+    for (ConfigSetting one : unknown) {
+      Optional<String> closest =
+          known.stream()
+              .map(name -> Map.entry(name, Names.distance(name, one.name())))
+              .min(Map.Entry.comparingByValue())
+              .map(Map.Entry::getKey);
+      all.put(
+          Bytes.utf8(one.name()),
+          new ConfigSetting(
+              one.name(), "", Optional.empty(), Optional.empty(), one.state(), closest));
+    }
+  }
+}

@@ -1,0 +1,212 @@
+package io.replistore.spring.internal.config;
+
+import io.replistore.core.recipes.config.DurationText;
+import io.replistore.spring.internal.config.Declaration.Origin;
+import java.lang.reflect.Field;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.core.ResolvableType;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Collects the properties of classes, without binding them. The elements of lists and maps are
+ * those that are stored. Not thread-safe.
+ */
+final class Declarations {
+  private static final int DECLARATIONS_MAX = 20_000;
+
+  private final Set<ConfigurationPropertyName> stored = new HashSet<>();
+
+  /** For each ancestor of a stored property, its children that lead to one. */
+  private final Map<ConfigurationPropertyName, Set<ConfigurationPropertyName>> children =
+      new HashMap<>();
+
+  private final List<Declaration> found = new ArrayList<>();
+
+  /** The classes that contain the current property, to end a cycle. */
+  private final List<Class<?>> path = new ArrayList<>();
+
+  Declarations(StoredProperties properties) {
+    for (String property : properties.asMap().keySet()) {
+      ConfigurationPropertyName name = StoredInputs.relaxed(property);
+      stored.add(name);
+      for (; !name.isEmpty(); name = name.getParent()) {
+        children.computeIfAbsent(name.getParent(), unused -> new LinkedHashSet<>()).add(name);
+      }
+    }
+  }
+
+  List<Declaration> all() {
+    return found;
+  }
+
+  void add(Declaration declaration) {
+    found.add(declaration);
+  }
+
+  /**
+   * Adds the properties of a class.
+   *
+   * @param blank an instance without any bound property, which has the defaults
+   */
+  void addClass(
+      ConfigurationPropertyName prefix,
+      Class<?> type,
+      boolean isBoundBySetters,
+      Supplier<Optional<Object>> blank,
+      Origin origin) {
+    addClass(prefix, type, isBoundBySetters, blank, null, origin);
+  }
+
+  private void addClass(
+      ConfigurationPropertyName parent,
+      Class<?> type,
+      boolean isBoundBySetters,
+      Supplier<Optional<Object>> blank,
+      @Nullable ConfigurationPropertyName list,
+      Origin origin) {
+    if (!children.containsKey(parent) && (!origin.isListed() || path.contains(type))) {
+      return;
+    }
+    path.add(type);
+    try {
+      for (DeclaredProperty property :
+          isBoundBySetters ? DeclaredProperty.ofAccessors(type) : DeclaredProperty.of(type)) {
+        Supplier<Optional<Object>> value =
+            () -> blank.get().flatMap(owner -> field(owner, property.name()));
+        ResolvableType target = property.target().getType();
+        Declaration declaration =
+            new Declaration(
+                property.below(parent).toString(),
+                target,
+                () -> annotated(property).or(() -> value.get().flatMap(Declarations::text)),
+                list,
+                origin);
+        if (property.isAssigned() || !SetterTypes.isSimple(target.toClass())) {
+          addProperty(property.below(parent), declaration, property.isAssigned(), value);
+        }
+      }
+    } catch (LinkageError | TypeNotPresentException | IllegalStateException e) {
+      // The class refers to an optional dependency that is absent.
+    } finally {
+      path.remove(path.size() - 1);
+    }
+  }
+
+  private void addProperty(
+      ConfigurationPropertyName name,
+      Declaration declaration,
+      boolean isAssigned,
+      Supplier<Optional<Object>> blank) {
+    if (found.size() >= DECLARATIONS_MAX) {
+      return;
+    }
+    Class<?> type = declaration.type().toClass();
+    boolean hasParts = children.containsKey(name);
+    if (Map.class.isAssignableFrom(type)) {
+      if (hasParts) {
+        addElements(
+            name, declaration.type().asMap().getGeneric(1), declaration.list(), declaration);
+      } else if (!stored.contains(name)) { // One text is not converted to a map.
+        found.add(declaration);
+      }
+    } else if (type.isArray() || Collection.class.isAssignableFrom(type)) {
+      addList(name, declaration);
+    } else if (stored.contains(name) || DeclaredProperty.of(type).isEmpty()) {
+      if (isAssigned) {
+        found.add(declaration);
+      }
+    } else if (isShared(type) && isAssigned && !hasParts) {
+      found.add(declaration); // A converter creates it, as for a Resource.
+    } else {
+      Origin origin = isShared(type) ? declaration.origin().unlisted() : declaration.origin();
+      addClass(name, type, false, blank, declaration.list(), origin);
+    }
+  }
+
+  private static boolean isShared(Class<?> type) {
+    return type.isInterface() || ConfiguredBean.isSharedType(type);
+  }
+
+  private void addList(ConfigurationPropertyName name, Declaration whole) {
+    ConfigurationPropertyName list = whole.list() == null ? name : whole.list();
+    if (stored.contains(name) || !children.containsKey(name)) {
+      found.add(
+          new Declaration(whole.name(), whole.type(), whole.defaultValue(), list, whole.origin()));
+    } else {
+      ResolvableType type = whole.type();
+      addElements(
+          name,
+          type.isArray() ? type.getComponentType() : type.asCollection().getGeneric(),
+          list,
+          whole);
+    }
+  }
+
+  private void addElements(
+      ConfigurationPropertyName parent,
+      ResolvableType type,
+      @Nullable ConfigurationPropertyName list,
+      Declaration whole) {
+    boolean isMap = Map.class.isAssignableFrom(whole.type().toClass());
+    // The key of a plain value may have dots.
+    boolean isFlat =
+        isMap && (type.toClass() == Object.class || SetterTypes.isSimple(type.toClass()));
+    for (ConfigurationPropertyName name : children.getOrDefault(parent, Set.of())) {
+      Declaration element =
+          new Declaration(name.toString(), type, Optional::empty, list, whole.origin());
+      if (isFlat) {
+        if (stored.contains(name)) {
+          found.add(element);
+        }
+        addElements(name, type, list, whole);
+      } else if (isMap
+          || name.getLastElement(ConfigurationPropertyName.Form.UNIFORM).matches("\\d+")) {
+        addProperty(name, element, true, Optional::empty);
+      }
+    }
+  }
+
+  private static Optional<String> annotated(DeclaredProperty property) {
+    return Optional.ofNullable(property.target().getAnnotation(DefaultValue.class))
+        .filter(annotation -> annotation.value().length > 0)
+        .map(annotation -> String.join(",", annotation.value()));
+  }
+
+  /** Reads the field, because a getter may do more than return it. */
+  private static Optional<Object> field(Object owner, String name) {
+    Field field = ReflectionUtils.findField(owner.getClass(), name);
+    return field != null && field.trySetAccessible()
+        ? Optional.ofNullable(ReflectionUtils.getField(field, owner))
+        : Optional.empty();
+  }
+
+  /** Empty if the value has no form that an operator could type. */
+  private static Optional<String> text(Object value) {
+    if (value instanceof Duration duration) {
+      return Optional.of(DurationText.of(duration));
+    }
+    if (value instanceof Collection<?> all) {
+      List<String> parts =
+          all.stream()
+              .flatMap(one -> Optional.ofNullable(one).flatMap(Declarations::text).stream())
+              .toList();
+      return Optional.of(String.join(",", parts)).filter(joined -> parts.size() == all.size());
+    }
+    return Optional.of(value)
+        .filter(one -> SetterTypes.isSimple(one.getClass()))
+        .map(one -> one instanceof Enum<?> constant ? constant.name() : one.toString());
+  }
+}
