@@ -33,7 +33,7 @@ record ChangeEvents(Bytes prefix, RecipeEvents events) {
 
   private void log(ViewUpdate update, List<String> names, ConfigState<?> state) {
     if (log.isInfoEnabled()) {
-      Set<String> unread = state.unread().get();
+      Set<String> unread = state.unread();
       log.info(
           "configuration changed prefix={} revision={} names={} unread={}",
           prefix,

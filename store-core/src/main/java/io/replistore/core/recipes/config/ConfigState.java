@@ -4,6 +4,7 @@ import io.replistore.api.Revision;
 import io.replistore.api.config.ConfigRejection;
 import io.replistore.api.config.ConfigVersion;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The state of a configuration view.
@@ -27,6 +28,11 @@ record ConfigState<T>(
 
   Revision revision() {
     return stored.revision();
+  }
+
+  /** The names that the reader has ignored; none if it has rejected the content. */
+  Set<String> unread() {
+    return tracked.map(TrackedValues::unread).orElse(Set.of());
   }
 
   /** Why the newest content is invalid, without its values. */

@@ -32,7 +32,6 @@ import io.replistore.core.threads.Tasks;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -116,7 +115,7 @@ public final class StoreConfig<T> implements ConfigView<T> {
         new UnreadKeys(
             prefix,
             context,
-            () -> known.tracked().map(TrackedValues::unread).orElse(Set.of()),
+            () -> known.unread(),
             () -> monitored.viewsIn(sessions.store()).stream().map(StoreConfig::unread).toList());
     this.changes = new ChangeEvents(prefix, context.events());
     monitored.add(this, sessions.store());

@@ -1,6 +1,6 @@
 // The configurations page, and the values and the history of one configuration.
 
-import { difference, editValues } from "./editor.js";
+import { difference, editValues, settingName } from "./editor.js";
 import { page } from "./page.js";
 import { el, line, link, number, textOf, visible } from "./text.js";
 import { empty, heading, instance, label, note, status, table, time, value, withQuery } from "./widgets.js";
@@ -81,7 +81,7 @@ const USE = {
 };
 
 const valueOrDash = bytes => (bytes === undefined ? note("–") : value(bytes));
-const NAME = ["Name", ({ name }) => el("code", {}, label(name))];
+const NAME = ["Name", ({ name }) => settingName(name)];
 
 const VALUES = table(NAME, ["Value", each => value(each.value)]);
 

@@ -11,8 +11,11 @@ function side(value, absent) {
   return el("code", {}, value === MASK ? MASK : visible(textOf(atob(value)) ?? line(atob(value))));
 }
 
+/** Quotes reveal white space around a name, which makes it another key. */
+export const settingName = name => el("code", {}, name === name.trim() ? label(name) : `"${label(name)}"`);
+
 const EDITS = table(
-  ["Name", ({ name }) => el("code", {}, label(name))],
+  ["Name", ({ name }) => settingName(name)],
   ["Now", ({ before }) => side(before, "unset")],
   ["Afterwards", ({ after }) => side(after, "deleted")],
 );
@@ -33,7 +36,7 @@ function row(setting = {}) {
   const typed = { autocapitalize: "off", autocomplete: "off", spellcheck: "false" };
   const text = value === MASK ? undefined : textOf(atob(value ?? ""));
   const placeholder = placeholderOf(setting, text);
-  const title = name ? el("div", {}, el("code", {}, label(name)), type && el("small", {}, label(type))) : el("input", { ...typed, placeholder: "Name", "aria-label": "Name" });
+  const title = name ? el("div", {}, settingName(name), type && el("small", {}, label(type))) : el("input", { ...typed, placeholder: "Name", "aria-label": "Name" });
   const field = el("textarea", { ...typed, rows: 1, placeholder, "aria-label": name ?? "Value" }, text);
   const remove = el("input", { type: "checkbox", disabled: Boolean(name) && value === undefined, "aria-label": `Delete ${name ?? "this value"}`, onchange: () => (field.disabled = remove.checked) });
   const initial = field.value; // The browser has normalized its line breaks.
