@@ -121,7 +121,7 @@ class ConfigStartupTest {
       LongSupplier progress = ConfigStartup.progressOf(member.store());
       long before = progress.getAsLong();
       Path file =
-          Files.createDirectories(directory.resolve(member.id().name() + "/snapshot/temp"))
+          Files.createDirectories(directory.resolve(member.name() + "/snapshot/temp"))
               .resolve("part");
 
       Files.write(file, new byte[100]);
