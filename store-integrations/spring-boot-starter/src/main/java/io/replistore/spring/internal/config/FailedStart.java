@@ -25,7 +25,8 @@ import org.slf4j.LoggerFactory;
  * Remembers which stored properties have failed a start of this instance. It uses a local file,
  * because Spring reports the failure after closing the store, and because there may be no quorum
  * until this instance runs. The file has no values. It has a paragraph for each group of a {@link
- * FallbackSearch}: a line with a digest, the attempt and the stalls, and a line for each suspect.
+ * FallbackSearch}: a line with a digest, the attempt, the stalls and the number of suspects, and
+ * then a line for each suspect and each excluded property.
  */
 final class FailedStart {
   private static final Logger log = LoggerFactory.getLogger(FailedStart.class);
@@ -54,12 +55,13 @@ final class FailedStart {
     List<String> paragraphs = new ArrayList<>();
     for (Group group : search.groups()) {
       paragraphs.add(
-          "%s %s %s\n%s"
+          "%s %s %s %s\n%s"
               .formatted(
-                  fingerprint(group.suspects(), stored),
+                  fingerprint(group.known(), stored),
                   group.attempt(),
                   search.stalls(),
-                  String.join("\n", group.suspects())));
+                  group.suspects().size(),
+                  String.join("\n", group.known())));
     }
     try {
       if (!paragraphs.isEmpty()) {
@@ -82,24 +84,27 @@ final class FailedStart {
     int stalls = 0;
     try {
       for (String paragraph : Files.readString(file).split("\n\n", -1)) {
-        List<String> suspects = paragraph.lines().skip(1).toList();
+        List<String> names = paragraph.lines().skip(1).toList();
         List<String> head = List.of(paragraph.lines().findFirst().orElse("").split(" ", -1));
-        // Release 0.6.0 writes only the digest.
-        boolean isOld = head.size() < 3;
-        Group group =
-            isOld
-                ? Group.ofAll(suspects)
-                : new Group(suspects, Integer.parseUnsignedInt(head.get(1)));
-        if (!suspects.isEmpty()
-            && !group.isExhausted()
-            && head.get(0).equals(fingerprint(suspects, stored))) {
-          groups.add(group);
-          stalls = isOld ? 0 : Integer.parseInt(head.get(2));
+        if (names.isEmpty() || !head.get(0).equals(fingerprint(names, stored))) {
+          continue;
         }
+        if (head.size() == 1) {
+          groups.add(Group.ofAll(names)); // as release 0.6.0 writes it
+          continue;
+        }
+        int count = Integer.parseInt(head.get(3));
+        groups.add(
+            new Group(
+                names.subList(0, count),
+                Integer.parseUnsignedInt(head.get(1)),
+                names.subList(count, names.size())));
+        stalls = Integer.parseInt(head.get(2));
       }
-    } catch (IOException | NumberFormatException e) {
+    } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException e) {
       return FallbackSearch.NONE; // normally there is no file
     }
+    groups.removeIf(Group::isExhausted);
     return new FallbackSearch(groups, stalls);
   }
 

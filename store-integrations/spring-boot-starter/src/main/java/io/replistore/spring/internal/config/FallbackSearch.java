@@ -21,14 +21,20 @@ record FallbackSearch(List<Group> groups, int stalls) {
   /** An outage that lasts for so many starts, beside a bad value, may be another bad value. */
   private static final int STALLS_MAX = 3;
 
-  /** The suspects of one failure, and the index of the selection among them that is tried now. */
-  record Group(List<String> suspects, int attempt) {
+  /**
+   * The search for one failure.
+   *
+   * @param attempt the index of the selection among the suspects that is tried now
+   * @param excluded former suspects, whose old values may have caused a lasting outage. If it was a
+   *     real one, they are needed, so the group runs out and the search begins again
+   */
+  record Group(List<String> suspects, int attempt, List<String> excluded) {
     /** Each attempt costs a restart, so only the first suspects are combined in every way. */
     private static final int COMBINED_MAX = 4;
 
     /** The last attempt, in which all of {@code suspects} fall back. */
     static Group ofAll(List<String> suspects) {
-      return new Group(suspects, selections(suspects).size() - 1);
+      return new Group(suspects, selections(suspects).size() - 1, List.of());
     }
 
     /** Each suspect alone, then pairs, then all but one, and then all. */
@@ -52,7 +58,21 @@ record FallbackSearch(List<Group> groups, int stalls) {
     }
 
     boolean isExhausted() {
-      return attempt >= selections(suspects).size();
+      return suspects.isEmpty() || attempt >= selections(suspects).size();
+    }
+
+    List<String> known() {
+      return Stream.concat(suspects.stream(), excluded.stream()).toList();
+    }
+
+    private Group excluding(List<String> blamed) {
+      List<String> own = selected().stream().filter(blamed::contains).toList();
+      return own.isEmpty()
+          ? this
+          : new Group(
+              suspects.stream().filter(one -> !own.contains(one)).toList(),
+              0,
+              Stream.concat(excluded.stream(), own.stream()).toList());
     }
   }
 
@@ -75,22 +95,27 @@ record FallbackSearch(List<Group> groups, int stalls) {
 
   /** The search after a start with {@link #selected} has failed. */
   FallbackSearch after(Suspects found) {
-    List<String> suspects = found.narrowest(union(groups.stream().map(Group::suspects)));
+    List<String> suspects = found.narrowest(union(groups.stream().map(Group::known)));
     if (!found.isOutage() && !suspects.isEmpty()) {
       return refuting(suspects);
     }
     if (groups.isEmpty()) {
       return this;
     }
-    // An old password or address fails like an outage.
-    List<String> old = suspects.stream().filter(selected()::contains).toList();
-    if (!old.isEmpty()) {
-      return refuting(old);
-    }
     if (stalls + 1 < STALLS_MAX) {
       return new FallbackSearch(groups, stalls + 1);
     }
-    return refuting(suspects.isEmpty() ? groups.get(groups.size() - 1).selected() : suspects);
+    if (!suspects.isEmpty() && Collections.disjoint(suspects, selected())) {
+      return refuting(suspects);
+    }
+    // An old password or address fails like an outage.
+    List<String> blamed = suspects.isEmpty() ? groups.get(groups.size() - 1).selected() : suspects;
+    return new FallbackSearch(
+        groups.stream()
+            .map(one -> one.excluding(blamed))
+            .filter(one -> !one.isExhausted())
+            .toList(),
+        0);
   }
 
   /** Advances the groups that have selected one of {@code suspects}, or else begins a group. */
@@ -99,8 +124,10 @@ record FallbackSearch(List<Group> groups, int stalls) {
         groups.stream().filter(one -> !Collections.disjoint(one.selected(), suspects)).toList();
     Set<String> merged =
         union(Stream.concat(refuted.stream().map(Group::suspects), Stream.of(suspects)));
-    Group next =
-        new Group(List.copyOf(merged), refuted.size() == 1 ? refuted.get(0).attempt() + 1 : 0);
+    Set<String> excluded = union(refuted.stream().map(Group::excluded));
+    merged.removeAll(excluded);
+    int attempt = refuted.size() == 1 ? refuted.get(0).attempt() + 1 : 0;
+    Group next = new Group(List.copyOf(merged), attempt, List.copyOf(excluded));
     List<Group> remaining = new ArrayList<>(groups);
     remaining.removeAll(refuted);
     if (!next.isExhausted()) {

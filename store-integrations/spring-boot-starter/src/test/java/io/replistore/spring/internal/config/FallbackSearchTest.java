@@ -21,7 +21,8 @@ class FallbackSearchTest {
     "a second bean needs the same one,    /a /ab /ab,       a b ab",
     "two typos beside a good change,      /kab /kab /kab /kab /kab /kab, k a b ka kb ab",
     "an outage selects nothing,           !/a !/a !/a !/a,  - - - -",
-    "an old password fails as an outage,  /ab !/ab,         a b",
+    "an old password fails as an outage,  /ab !/ab !/ab !/ab, a a a b",
+    "a long outage widens no selection,   /ab !/ab !/ab !/ab /ab /ab, a a a b - a",
     "a brief outage changes nothing,      /ab !/c !/c,      a a a",
     "a typo and a mistyped address,       /a !/c !/c !/c,   a a a ac",
     "an old value fails an unknown bean,  /ab / / /,        a a a b"
