@@ -15,8 +15,6 @@ import io.replistore.raft.testing.TestMember;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -209,17 +207,6 @@ class ObservedStartTest extends StoredPropertiesFixture {
     assertThat(logged.toString(UTF_8))
         .contains("--NAME=VALUE", "changed=[report.title] fallbacksOfNextStart=[]")
         .doesNotContain("secret-title");
-  }
-
-  @Test
-  void recordOfRelease060_selectsItsProperties() throws IOException {
-    start().close();
-    store.kv().put("/app/report/zone", "CEST");
-    failToStart();
-    Path record = directory.resolve("FAILED_START");
-    Files.writeString(record, Files.readString(record).replaceFirst(" .*", ""));
-
-    start().close();
   }
 
   @Test

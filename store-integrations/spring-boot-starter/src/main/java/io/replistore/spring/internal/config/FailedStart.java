@@ -89,10 +89,6 @@ final class FailedStart {
         if (names.isEmpty() || !head.get(0).equals(fingerprint(names, stored))) {
           continue;
         }
-        if (head.size() == 1) {
-          groups.add(Group.ofAll(names)); // as release 0.6.0 writes it
-          continue;
-        }
         int count = Integer.parseInt(head.get(3));
         groups.add(
             new Group(
