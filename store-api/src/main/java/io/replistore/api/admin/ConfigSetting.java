@@ -29,7 +29,10 @@ public record ConfigSetting(
     FALLBACK,
     /** A bean may still have an older value, until the instance restarts. */
     STALE,
-    /** Spring reads the property before the store opens, so not even a restart applies it. */
+    /**
+     * Spring has read the property before the store opened, and that reader lacks the stored value
+     * even after a restart. There is an effective value only if later beans have received it.
+     */
     READ_EARLY,
     /** Another spelling of the name wins, or a source such as an environment variable. */
     OVERRIDDEN,

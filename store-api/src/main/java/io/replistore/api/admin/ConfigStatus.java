@@ -13,8 +13,9 @@ import java.util.Optional;
  * @param inEffect the revision of the change that this instance uses; empty if the instance has no
  *     open view, or no valid values
  * @param rejection why this instance rejects the stored values; empty if it does not
- * @param unread the stored names that no view on this instance reads, such as misspelt ones, or
- *     those that another spelling overrides; at most 100, and none where that cannot be known
+ * @param unread the stored names that no view on this instance reads, such as misspelt ones, those
+ *     that another spelling overrides, or those that Spring reads only before the store opens; at
+ *     most 100, and none where that cannot be known
  * @since 0.5.0
  */
 public record ConfigStatus(

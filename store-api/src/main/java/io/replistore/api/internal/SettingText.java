@@ -39,7 +39,10 @@ public final class SettingText {
                   .map(name -> "the key " + name + " overrides it; delete one of the two")
                   .orElse("an environment variable, a system property or an argument overrides it");
           case READ_EARLY ->
-              "Spring reads it before the store opens; set it in application.yml or the environment";
+              (setting.effectiveValue().isPresent()
+                      ? "beans have this value; only what reads it before the store opens, such as a condition, misses it"
+                      : "Spring reads it before the store opens")
+                  + "; set it in application.yml or the environment";
           case STALE -> "a bean may still have an older value; restart this instance";
           case FALLBACK ->
               "a start has failed, so it has its value of the last successful start; correct it";

@@ -4,17 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.replistore.api.Bytes;
+import io.replistore.api.internal.SettingText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.BeanCreationException;
 import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
 
 /** What {@code Admin.settings} reports for configuration beans and the property source. */
 class StoredSettingsTest extends StoredPropertiesFixture {
@@ -85,7 +90,7 @@ class StoredSettingsTest extends StoredPropertiesFixture {
             .run()) {
       assertThat(settings("/app/"))
           .containsExactly(
-              "beta|boolean|false|false|READ_EARLY",
+              "beta|boolean|false|false|DEFAULT",
               "mail.max-wait|Duration|10s|10s|DEFAULT",
               "pool.maxIdle|int|1|1|DEFAULT",
               "pool.size|int|4|4|DEFAULT",
@@ -136,17 +141,17 @@ class StoredSettingsTest extends StoredPropertiesFixture {
           .contains(
               "shop/rate|int|100|5|IN_EFFECT",
               "shop.rate||-|-|OVERRIDDEN shop/rate",
-              "shop.dry-run |boolean|false|true|IN_EFFECT",
+              "shop.dry-run |boolean|-|true|IN_EFFECT",
               "shop/password|String|-|******|OVERRIDDEN",
               "shop/hosts/4|String|-|b|IN_EFFECT",
               "shop/limits/eu/west|Integer|-|2|IN_EFFECT",
               "shop/retry/times|int|3|1|OVERRIDDEN",
               "shop/retry/tmies||-|-|UNKNOWN shop/retry/times",
-              "mail/max-wait|Duration|10s|1s|IN_EFFECT",
+              "mail/max-wait|Duration|-|1s|IN_EFFECT",
               "mail/maxWait||-|-|OVERRIDDEN mail/max-wait",
               "pool/max-idle||-|-|UNKNOWN pool.maxIdle",
               "pool/newCode||-|-|READ_EARLY",
-              "beta|boolean|false|-|READ_EARLY",
+              "beta|boolean|false|true|READ_EARLY",
               "logging.file.name||-|-|READ_EARLY",
               "spring.profiles.active||-|-|READ_EARLY",
               "logging.level.com.example|LogLevel|-|DEBUG|IN_EFFECT",
@@ -158,7 +163,177 @@ class StoredSettingsTest extends StoredPropertiesFixture {
 
       putAll("/app/", "shop/rate=10", "mail/max-wait=soon");
       assertThat(settings("/app/"))
-          .contains("shop/rate|int|100|5|STALE", "mail/max-wait|Duration|10s|1s|PENDING");
+          .contains("shop/rate|int|100|5|STALE", "mail/max-wait|Duration|-|1s|PENDING");
+    }
+  }
+
+  @ConfigurationProperties("legacy")
+  public static class Legacy {
+    static final AtomicInteger INSTANCES = new AtomicInteger();
+
+    private String token = "from-a-variable";
+    private int number = INSTANCES.incrementAndGet();
+    private int size = 3;
+
+    public void setToken(String token) {
+      this.token = token;
+    }
+
+    public void setNumber(int number) {
+      this.number = number;
+    }
+
+    public void setSize(int size) {
+      this.size = size;
+    }
+  }
+
+  @EnableConfigurationProperties(Legacy.class)
+  static class LegacyApplication {}
+
+  @Test
+  void listing_createsNoInstance_andMasksTheTextOfFields() {
+    putAll("/app/", "legacy.size=5");
+    putAll("/live/", "size=5");
+    try (var context = application(store, LegacyApplication.class).run()) {
+      var view = context.getBean(LiveConfigurations.class).view("/live/", Legacy.class);
+      int ofBean = context.getBean(Legacy.class).number;
+      store.kv().delete("/app/legacy.size");
+      awaitApplied(context);
+      putAll("/live/", "size=large");
+      awaitApplied(context);
+      int ofView = view.value().number;
+      int instances = Legacy.INSTANCES.get();
+
+      assertThat(settings("/app/"))
+          .containsExactly(
+              "legacy.number|int|%d|%d|DEFAULT".formatted(ofBean, ofBean),
+              "legacy.size|int|-|5|STALE",
+              "legacy.token|String|******|******|DEFAULT");
+      assertThat(settings("/live/"))
+          .containsExactly(
+              "number|int|%d|%d|DEFAULT".formatted(ofView, ofView),
+              "size|int|-|5|PENDING",
+              "token|String|******|******|DEFAULT");
+      assertThat(Legacy.INSTANCES).hasValue(instances);
+    }
+  }
+
+  static class ProxiedAndLazy {
+    @Bean
+    Mail mail() {
+      ProxyFactory proxies = new ProxyFactory(new Mail());
+      proxies.setProxyTargetClass(true);
+      return (Mail) proxies.getProxy();
+    }
+
+    @Bean
+    @Lazy
+    Legacy legacy() {
+      return new Legacy();
+    }
+  }
+
+  @Test
+  void defaults_comeFromTheTargetOfAProxy_andNotFromALazyBean() {
+    try (var context = application(store, ProxiedAndLazy.class).run()) {
+      assertThat(settings("/app/"))
+          .contains("mail.max-wait|Duration|10s|10s|DEFAULT", "legacy.size|int|-|-|DEFAULT");
+      assertThat(context.getBeanFactory().containsSingleton("legacy")).isFalse();
+    }
+  }
+
+  record Payouts(boolean enabled, int max) {}
+
+  /** Spring converts a text with this constructor. */
+  public record Host(String name) {}
+
+  @ConfigurationProperties("bank")
+  record Bank(Payouts payouts, Host host, Host backup) {}
+
+  @EnableConfigurationProperties(Bank.class)
+  static class Banking {}
+
+  @Test
+  void textForANestedClass_isInEffectOnlyIfItIsConverted() {
+    putAll("/app/", "bank.payouts=false", "bank.host=a", "bank.host.name=b", "bank.backup.name=d");
+    putAll("/live/", "payouts=false", "payouts.enabled=true");
+    try (var context =
+        application(store, Banking.class)
+            .properties("bank.payouts.enabled=true", "bank.backup=c")
+            .run()) {
+      assertThat(context.getBean(Bank.class))
+          .isEqualTo(new Bank(new Payouts(true, 0), new Host("a"), new Host("c")));
+      assertThat(settings("/app/"))
+          .containsExactly(
+              "bank.backup|Host|******|******|DEFAULT",
+              "bank.backup.name||-|-|UNKNOWN bank.backup",
+              "bank.host|Host|-|a|IN_EFFECT",
+              "bank.host.name||-|-|UNKNOWN bank.host",
+              "bank.payouts||-|-|UNKNOWN bank.payouts.max",
+              "bank.payouts.enabled|boolean|true|true|DEFAULT",
+              "bank.payouts.max|int|0|0|DEFAULT");
+
+      var view = context.getBean(LiveConfigurations.class).view("/live/", Bank.class);
+      assertThat(view.value().payouts().enabled()).isTrue();
+      assertThat(settings("/live/"))
+          .contains("payouts||-|-|UNREAD payouts.max", "payouts.enabled|boolean|-|true|IN_EFFECT");
+    }
+  }
+
+  static class Payments {
+    @Bean
+    @ConditionalOnProperty("pay.url")
+    StringBuilder client(@Value("${pay.url}") String url) {
+      return new StringBuilder(url);
+    }
+
+    @Bean
+    @ConditionalOnExpression("${pay.audit:false}")
+    Object audit() {
+      return new Object();
+    }
+  }
+
+  private List<String> warnings(String name) {
+    return SettingText.warnings(
+        store.coordination().admin(), Bytes.utf8("/app/"), List.of(name), one -> one);
+  }
+
+  @Test
+  void propertyOfAConditionAndABean_showsWhatTheBeanHas() {
+    putAll("/app/", "pay.url=new");
+    try (var context = application(store, Payments.class).properties("pay.url=old").run()) {
+      assertThat(context.getBean(StringBuilder.class)).hasToString("new");
+      assertThat(settings("/app/")).contains("pay.url|String|******|new|READ_EARLY");
+      assertThat(warnings("pay.url")).singleElement().asString().contains("beans have this value");
+      assertThat(status().unread()).isEmpty();
+
+      put(context, "pay.url", "newer");
+      assertThat(settings("/app/")).contains("pay.url|String|******|new|STALE");
+    }
+    try (var context = application(store, Payments.class).properties("pay.url=newer").run()) {
+      assertThat(context.getBean(StringBuilder.class)).hasToString("newer");
+      assertThat(settings("/app/")).contains("pay.url|String|******|newer|IN_EFFECT");
+    }
+  }
+
+  @Test
+  void valueThatIsOnlyReadEarly_isUnreadInTheStatus() {
+    putAll("/app/", "logging.file.name=app.log", "spring.main.banner-mode=off");
+    try (var context = application(store, Payments.class).run("--pay.url=false")) {
+      assertThat(status().unread()).containsExactly("logging.file.name");
+
+      put(context, "pay.url", "overridden");
+      put(context, "pay.audit", "true");
+      assertThat(status().unread()).containsExactly("logging.file.name", "pay.audit");
+      assertThat(settings("/app/")).contains("pay.audit|String|false|-|READ_EARLY");
+      assertThat(health(context).status()).isEqualTo("UP");
+      assertThat(store.status().alarms()).isEmpty();
+
+      store.kv().delete("/app/pay.audit");
+      assertThat(warnings("pay.audit")).isEmpty();
+      assertThat(status().unread()).containsExactly("logging.file.name");
     }
   }
 
@@ -201,7 +376,7 @@ class StoredSettingsTest extends StoredPropertiesFixture {
 
       assertThat(settings("/live/"))
           .containsExactly(
-              "dry-run|boolean|false|true|IN_EFFECT",
+              "dry-run|boolean|-|true|IN_EFFECT",
               "dryRun||-|-|OVERRIDDEN dry-run",
               "hosts|List|-|-|DEFAULT",
               "limits|Map|-|-|DEFAULT",

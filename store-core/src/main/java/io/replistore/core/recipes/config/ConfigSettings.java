@@ -3,7 +3,6 @@ package io.replistore.core.recipes.config;
 import io.replistore.api.Bytes;
 import io.replistore.api.admin.ConfigSetting;
 import io.replistore.api.admin.ConfigSetting.State;
-import io.replistore.api.internal.Names;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -14,7 +13,6 @@ import java.util.function.BinaryOperator;
 
 /** Compares the stored values of a configuration with what the views on this instance use. */
 record ConfigSettings(StoredValues now) {
-  /** These limits bound the search for similar names, which is quadratic twice over. */
   private static final int SUGGESTIONS_MAX = 100;
 
   private static final int SUGGESTED_CHARS_MAX = 200;
@@ -54,9 +52,12 @@ record ConfigSettings(StoredValues now) {
       if (name.isEmpty() || (stored.isEmpty() && !isRead(used))) {
         continue;
       }
+      boolean isUsed = used.state() == State.IN_EFFECT || used.state() == State.DEFAULT;
       boolean isBehind =
-          reading.content().filter(one -> one.find(used.name()).equals(stored)).isEmpty()
-              && (used.state() == State.IN_EFFECT || used.state() == State.DEFAULT);
+          reading
+              .content()
+              .map(one -> isUsed && !one.find(used.name()).equals(stored))
+              .orElse(true);
       settings.put(
           name.get(),
           new ConfigSetting(
@@ -91,26 +92,26 @@ record ConfigSettings(StoredValues now) {
 
   /** Starts with the latest puts, because an operator has just typed those. */
   private void suggestNames(Map<Bytes, ConfigSetting> all) {
-    List<String> known =
-        all.values().stream()
-            .filter(one -> isRead(one) && one.name().length() <= SUGGESTED_CHARS_MAX)
-            .map(ConfigSetting::name)
-            .toList();
     List<ConfigSetting> unknown =
         all.values().stream()
             .filter(one -> one.state() == State.UNREAD || one.state() == State.UNKNOWN)
             .filter(one -> !isRead(one) && one.name().length() <= SUGGESTED_CHARS_MAX)
-            .sorted(
-                Comparator.comparing((ConfigSetting one) -> now.modRevision(key(one.name())))
-                    .reversed())
+            .map(one -> Map.entry(one, now.modRevision(key(one.name()))))
+            .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
             .limit(SUGGESTIONS_MAX)
+            .map(Map.Entry::getKey)
             .toList();
+    if (unknown.isEmpty()) {
+      return;
+    }
+    ClosestNames known =
+        new ClosestNames(
+            all.values().stream()
+                .filter(one -> isRead(one) && one.name().length() <= SUGGESTED_CHARS_MAX)
+                .map(ConfigSetting::name)
+                .toList());
     for (ConfigSetting one : unknown) {
-      Optional<String> closest =
-          known.stream()
-              .map(name -> Map.entry(name, Names.distance(name, one.name())))
-              .min(Map.Entry.comparingByValue())
-              .map(Map.Entry::getKey);
+      Optional<String> closest = known.to(one.name());
       all.put(
           Bytes.utf8(one.name()),
           new ConfigSetting(

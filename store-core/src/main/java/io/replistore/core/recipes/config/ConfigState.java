@@ -13,7 +13,7 @@ import java.util.Set;
  * @param stored the newest content that was accepted or rejected
  * @param valid the last valid configuration
  * @param rejected why the newest content is invalid; empty if it is valid
- * @param tracked what the reader has asked for; empty if it has rejected the content
+ * @param tracked what the reader has asked for in the newest content, up to a failure
  */
 record ConfigState<T>(
     long number,
@@ -32,7 +32,7 @@ record ConfigState<T>(
 
   /** The names that the reader has ignored; none if it has rejected the content. */
   Set<String> unread() {
-    return tracked.map(TrackedValues::unread).orElse(Set.of());
+    return tracked.filter(one -> rejected.isEmpty()).map(TrackedValues::unread).orElse(Set.of());
   }
 
   /** Why the newest content is invalid, without its values. */
@@ -52,6 +52,7 @@ record ConfigState<T>(
   private ValidContent<T> reuse(ValidContent<T> next) {
     T value = next.version().value();
     T kept = current().map(ConfigVersion::value).filter(value::equals).orElse(value);
-    return new ValidContent<>(new ConfigVersion<>(kept, next.version().revision()), next.content());
+    return new ValidContent<>(
+        new ConfigVersion<>(kept, next.version().revision()), next.content(), next.tracked());
   }
 }

@@ -150,15 +150,15 @@ public final class StoreConfig<T> implements ConfigView<T> {
     ConfigContent content = stored.content();
     Revision revision = stored.revision();
     long number = before.number() + 1;
+    TrackedValues values = new TrackedValues(content);
     try {
-      TrackedValues values = new TrackedValues(content);
       ConfigVersion<T> version = new ConfigVersion<>(ConfigContent.read(values, reader), revision);
       return new ConfigState<>(
           number,
           stored,
-          Optional.of(new ValidContent<>(version, content)),
+          Optional.of(new ValidContent<>(version, content, values.finished())),
           Optional.empty(),
-          Optional.of(values.finished()));
+          Optional.of(values));
     } catch (RuntimeException e) {
       boolean isReread = before.valid().isPresent() && isSame(stored, before.stored());
       return new ConfigState<>(
@@ -168,7 +168,7 @@ public final class StoreConfig<T> implements ConfigView<T> {
               ? before.valid()
               : lastValid.before(stored, before, wasLive),
           Optional.of(new ConfigRejection(revision, e)),
-          Optional.empty());
+          Optional.of(values));
     }
   }
 
@@ -363,20 +363,10 @@ public final class StoreConfig<T> implements ConfigView<T> {
 
   Reading reading() {
     ConfigState<T> state = known;
-    Optional<ConfigContent> content = state.valid().map(ValidContent::content);
-    return new Reading(content, state.tracked().orElseGet(() -> track(content)).settings());
-  }
-
-  /** The search for the last valid values tracks nothing, so the reader runs again. */
-  private TrackedValues track(Optional<ConfigContent> content) {
-    TrackedValues values = new TrackedValues(content.orElse(ConfigContent.EMPTY));
-    try {
-      T unused = ConfigContent.read(values, reader);
-      return values.finished();
-    } catch (RuntimeException e) {
-      // Without valid values, the names up to the failure are those that an operator must set.
-      return content.isEmpty() ? values : new TrackedValues(ConfigContent.EMPTY);
-    }
+    // Without valid values, the names up to the failure are those that an operator must set.
+    TrackedValues tracked =
+        state.valid().map(ValidContent::tracked).or(state::tracked).orElseThrow();
+    return new Reading(state.valid().map(ValidContent::content), tracked.settings());
   }
 
   /** Completes when the view has accepted or rejected {@code stored}. */

@@ -20,28 +20,51 @@ import org.jspecify.annotations.Nullable;
 
 /** Records what a reader asks for. Thread-safe, because a reader may keep and share it. */
 public final class TrackedValues implements ConfigValues {
-  /** A reader that keeps the values may look up a name per customer. */
-  private static final int REQUESTS_MAX = 10_000;
+  private static final int ABSENT_MAX = 10_000;
 
   private final ConfigContent content;
   private final Set<String> found = ConcurrentHashMap.newKeySet();
+
+  /** The names without a value that the reader has asked for before it returned. */
+  private final Set<String> absent = ConcurrentHashMap.newKeySet();
+
+  /** The first request with a default for each name in {@link #found} or {@link #absent}. */
   private final Map<String, Request<?>> requests = new ConcurrentHashMap<>();
+
+  /** The typed methods call each other, so they run on an object that records no request. */
+  private final ConfigValues plain =
+      new ConfigValues() {
+        @Override
+        public Set<String> names() {
+          return TrackedValues.this.names();
+        }
+
+        @Override
+        public Optional<Bytes> find(String name) {
+          return TrackedValues.this.find(name);
+        }
+      };
 
   /** The names whose conversion has failed. The reader may have caught that. */
   private final Set<String> failed = ConcurrentHashMap.newKeySet();
 
   private volatile boolean hasLookups;
   private volatile boolean isListed;
+  private volatile boolean hasReturned;
 
   /** Whether the reader is known to ignore the names that it has not looked up. */
   private volatile boolean isComplete;
 
   private volatile @Nullable Report report;
 
-  private record Report(Set<String> unread, Supplier<List<ConfigSetting>> settings) {}
+  private record Report(Supplier<Set<String>> unread, Supplier<List<ConfigSetting>> settings) {}
 
   private record Request<V>(String type, @Nullable V otherwise, Function<V, Bytes> encoder) {
     static final Request<Bytes> UNTYPED = new Request<>("", null, bytes -> bytes);
+
+    static Request<?> of(String type, @Nullable Object otherwise) {
+      return new Request<>(type, otherwise, one -> Bytes.utf8(one.toString()));
+    }
 
     Optional<Bytes> defaultValue() {
       try {
@@ -62,9 +85,9 @@ public final class TrackedValues implements ConfigValues {
    * @param settings called for an operator; it includes each stored name
    */
   public static void report(
-      ConfigValues values, Set<String> unread, Supplier<List<ConfigSetting>> settings) {
+      ConfigValues values, Supplier<Set<String>> unread, Supplier<List<ConfigSetting>> settings) {
     if (values instanceof TrackedValues tracked) {
-      tracked.report = new Report(Set.copyOf(unread), settings);
+      tracked.report = new Report(unread, settings);
     }
   }
 
@@ -80,52 +103,54 @@ public final class TrackedValues implements ConfigValues {
     Optional<Bytes> value = content.find(name);
     if (value.isPresent()) {
       found.add(name);
-    } else {
-      record(name, Request.UNTYPED);
+    } else if (!hasReturned && absent.size() < ABSENT_MAX) {
+      absent.add(name); // Later names are data of requests, such as one per customer.
     }
     return value;
   }
 
   @Override
   public <V> V get(String name, Codec<V> codec, V otherwise) {
-    record(name, new Request<>(typeOf(otherwise), otherwise, codec::encode));
-    return converted(name, () -> ConfigValues.super.get(name, codec, otherwise));
+    return tracked(
+        name,
+        () -> plain.get(name, codec, otherwise),
+        () -> new Request<>(typeOf(otherwise), otherwise, codec::encode));
   }
 
   @Override
   public <V> V parse(String name, Function<? super String, ? extends V> parser, V otherwise) {
-    record(name, typeOf(otherwise), otherwise);
-    return converted(name, () -> ConfigValues.super.parse(name, parser, otherwise));
+    return tracked(
+        name,
+        () -> plain.parse(name, parser, otherwise),
+        () -> Request.of(typeOf(otherwise), otherwise));
   }
 
   @Override
   public String text(String name, String otherwise) {
-    record(name, "String", otherwise);
-    return ConfigValues.super.text(name, otherwise);
+    return tracked(name, () -> plain.text(name, otherwise), () -> Request.of("String", otherwise));
   }
 
   @Override
   public int integer(String name, int otherwise) {
-    record(name, "int", otherwise);
-    return ConfigValues.super.integer(name, otherwise);
+    return tracked(name, () -> plain.integer(name, otherwise), () -> Request.of("int", otherwise));
   }
 
   @Override
   public long number(String name, long otherwise) {
-    record(name, "long", otherwise);
-    return ConfigValues.super.number(name, otherwise);
+    return tracked(name, () -> plain.number(name, otherwise), () -> Request.of("long", otherwise));
   }
 
   @Override
   public boolean flag(String name, boolean otherwise) {
-    record(name, "boolean", otherwise);
-    return ConfigValues.super.flag(name, otherwise);
+    return tracked(name, () -> plain.flag(name, otherwise), () -> Request.of("boolean", otherwise));
   }
 
   @Override
   public Duration duration(String name, Duration otherwise) {
-    record(name, new Request<>("Duration", otherwise, one -> Bytes.utf8(DurationText.of(one))));
-    return ConfigValues.super.duration(name, otherwise);
+    return tracked(
+        name,
+        () -> plain.duration(name, otherwise),
+        () -> new Request<>("Duration", otherwise, one -> Bytes.utf8(DurationText.of(one))));
   }
 
   private static String typeOf(@Nullable Object value) {
@@ -140,40 +165,31 @@ public final class TrackedValues implements ConfigValues {
         .orElse(value == null ? "" : value.getClass().getSimpleName());
   }
 
-  private void record(String name, String type, @Nullable Object otherwise) {
-    record(name, new Request<>(type, otherwise, one -> Bytes.utf8(one.toString())));
-  }
-
-  /** The first request with a type stays, because the typed methods call the general ones. */
-  private void record(String name, Request<?> request) {
-    Request<?> known = requests.get(name);
-    if (known == null
-        ? requests.size() < REQUESTS_MAX
-        : known.type().isEmpty() && !request.type().isEmpty()) {
-      requests.put(name, request);
-    }
-  }
-
-  private <V> V converted(String name, Supplier<V> conversion) {
+  private <V> V tracked(String name, Supplier<V> lookup, Supplier<Request<?>> request) {
     try {
-      V value = conversion.get();
+      V value = lookup.get();
       failed.remove(name);
       return value;
     } catch (InvalidArgumentException e) {
       failed.add(name);
       throw e;
+    } finally {
+      if (!requests.containsKey(name) && (found.contains(name) || absent.contains(name))) {
+        requests.putIfAbsent(name, request.get());
+      }
     }
   }
 
   /** Call when the reader has returned. One without lookups has kept the values to read later. */
   TrackedValues finished() {
+    hasReturned = true;
     isComplete = hasLookups && !isListed;
     return this;
   }
 
   Set<String> unread() {
     Report reported = report;
-    Set<String> unread = new HashSet<>(reported == null ? Set.of() : reported.unread());
+    Set<String> unread = new HashSet<>(reported == null ? Set.of() : reported.unread().get());
     if (isComplete) {
       unread.addAll(content.names());
       unread.removeAll(found);
@@ -191,7 +207,7 @@ public final class TrackedValues implements ConfigValues {
       return reported.settings().get();
     }
     Set<String> names = new HashSet<>(content.names());
-    names.addAll(requests.keySet());
+    names.addAll(absent);
     return names.stream().map(this::setting).toList();
   }
 

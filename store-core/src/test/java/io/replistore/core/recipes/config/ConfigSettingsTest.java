@@ -17,9 +17,11 @@ import io.replistore.api.internal.SettingText;
 import io.replistore.core.InMemoryStore;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -136,8 +138,40 @@ class ConfigSettingsTest {
 
     kept.integer("rate", 1);
     assertThat(settings("/c/")).containsExactly("rate|int|1|5|IN_EFFECT");
-    IntStream.range(0, 11_000).forEach(i -> kept.flag("customer-" + i, false));
-    assertThat(settings("/c/")).hasSize(10_000);
+    kept.flag("blocked/customer@example.com", false);
+    kept.find("blocked/other@example.com");
+    assertThat(settings("/c/")).containsExactly("rate|int|1|5|IN_EFFECT");
+  }
+
+  /** Comparing all pairs would take minutes. */
+  @Test
+  @Timeout(20)
+  void suggestions_atTheLimits_areBounded() {
+    String padding = "x".repeat(180);
+    IntStream.range(0, 100).forEach(i -> store.kv().put("/c/user" + i + padding, ""));
+    store.kv().put("/c/Customer_7" + padding, "");
+    open(
+        values ->
+            IntStream.range(0, 11_000)
+                .filter(i -> values.flag("customer-" + i + padding, false))
+                .sum());
+
+    assertThat(settings("/c/"))
+        .hasSize(10_101)
+        .startsWith("Customer_7" + padding + "||-|-|UNREAD customer-7" + padding)
+        .contains("user0" + padding + "||-|-|UNREAD");
+  }
+
+  @Test
+  void listing_neverCallsTheReader() {
+    store.kv().put("/c/rate", "5");
+    store.kv().put("/c/rate", "fast");
+    AtomicInteger calls = new AtomicInteger();
+    open(values -> calls.incrementAndGet() + FLAGS.read(values)).ready().join();
+    int before = calls.get();
+
+    assertThat(settings("/c/")).contains("rate|int|100|5|PENDING");
+    assertThat(calls).hasValue(before);
   }
 
   @Test

@@ -16,10 +16,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.SingletonBeanRegistry;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.BindMethod;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.core.ResolvableType;
 import org.springframework.util.ReflectionUtils;
 import org.springframework.util.function.SingletonSupplier;
@@ -41,7 +43,8 @@ final class ConfiguredBean {
   private final boolean ignoresInvalid;
 
   /** Found on first use, because most starts do not need them. */
-  private final Supplier<List<String>> texts = SingletonSupplier.of(this::findTexts);
+  private final Supplier<List<String>> texts =
+      SingletonSupplier.of(() -> findTexts(annotation -> true));
 
   ConfiguredBean(
       String name,
@@ -55,7 +58,7 @@ final class ConfiguredBean {
     this.ignoresInvalid = bound != null && bound.ignoreInvalidFields();
   }
 
-  private List<String> findTexts() {
+  private List<String> findTexts(Predicate<Annotation> isIncluded) {
     Method factory = definition.getResolvedFactoryMethod();
     List<String> found = new ArrayList<>();
     InjectedValue.of(type, factory).forEach(value -> found.add(value.expression()));
@@ -63,6 +66,7 @@ final class ConfiguredBean {
       Stream.<AnnotatedElement>concat(
               Stream.of(type), Stream.of(ReflectionUtils.getAllDeclaredMethods(type)))
           .flatMap(element -> Stream.of(element.getAnnotations()))
+          .filter(isIncluded)
           .map(Annotation::toString)
           .filter(text -> text.contains("${"))
           .forEach(found::add);
@@ -86,7 +90,11 @@ final class ConfiguredBean {
   }
 
   boolean isBoundTo(String property) {
-    return prefix != null && prefix.isAncestorOf(StoredInputs.relaxed(property));
+    return prefix != null && isBoundTo(StoredInputs.relaxed(property));
+  }
+
+  boolean isBoundTo(ConfigurationPropertyName property) {
+    return prefix != null && prefix.isAncestorOf(property);
   }
 
   /** Whether {@code other} is a properties class that it is created from, or has a field for. */
@@ -123,11 +131,16 @@ final class ConfiguredBean {
         && (prefix == null || !SHARED_PREFIX.matcher(prefix.toString()).matches());
   }
 
-  /** Adds the properties that it receives. {@code blank} is an instance with its defaults. */
-  void declare(Declarations all, StoredInputs inputs, Supplier<Optional<Object>> blank) {
+  /** Adds the properties that it receives. Creates no bean. */
+  void declare(Declarations all, StoredInputs inputs, SingletonBeanRegistry singletons) {
     Origin origin = new Origin(isOwn(), false);
     if (prefix != null) {
-      all.addClass(prefix, type, isBoundBySetters(), blank, new Origin(isOwn(), ignoresInvalid));
+      Optional<Object> instance =
+          Optional.of(name)
+              .filter(singletons::containsSingleton)
+              .map(singletons::getSingleton)
+              .filter(type::isInstance);
+      all.addClass(prefix, type, isBoundBySetters(), instance, new Origin(isOwn(), ignoresInvalid));
     }
     Map<String, ResolvableType> types = new HashMap<>();
     Map<String, String> defaults = new HashMap<>();
@@ -143,14 +156,15 @@ final class ConfiguredBean {
         .results()
         .filter(one -> one.group(2) != null)
         .forEach(one -> defaults.putIfAbsent(one.group(1), one.group(2)));
-    for (String property : inputs.placeholdersIn(allTexts(inputs))) {
+    for (String property : inputs.placeholdersIn(allTexts(texts.get(), inputs))) {
       // Spring also looks up a whole placeholder with its default.
       if (!property.contains(":")) {
         all.add(
             new Declaration(
                 property,
                 types.getOrDefault(property, ResolvableType.forClass(String.class)),
-                () -> Optional.ofNullable(defaults.get(property)),
+                Optional.ofNullable(defaults.get(property)),
+                Optional.empty(),
                 null,
                 written.contains("${" + property) ? origin : origin.unlisted()));
       }
@@ -161,7 +175,21 @@ final class ConfiguredBean {
    * Tests whether it receives a property, directly or through the placeholders of {@code inputs}.
    */
   Predicate<String> uses(StoredInputs inputs) {
-    List<ConfigurationPropertyName> referenced = referenced(inputs);
+    return uses(referenced(inputs));
+  }
+
+  /**
+   * As {@link #uses(StoredInputs)}, without its conditions, which are evaluated before it exists.
+   */
+  Predicate<String> usesOnceCreated(StoredInputs inputs) {
+    List<String> own =
+        texts.get().isEmpty()
+            ? List.of()
+            : findTexts(one -> !one.annotationType().isAnnotationPresent(Conditional.class));
+    return uses(inputs.referencedFrom(allTexts(own, inputs)));
+  }
+
+  private Predicate<String> uses(List<ConfigurationPropertyName> referenced) {
     return property ->
         isBoundTo(property)
             || (!referenced.isEmpty() && referenced.contains(StoredInputs.relaxed(property)));
@@ -176,11 +204,11 @@ final class ConfiguredBean {
   }
 
   private List<ConfigurationPropertyName> referenced(StoredInputs inputs) {
-    return inputs.referencedFrom(allTexts(inputs));
+    return inputs.referencedFrom(allTexts(texts.get(), inputs));
   }
 
-  private List<String> allTexts(StoredInputs inputs) {
-    List<String> all = new ArrayList<>(texts.get());
+  private List<String> allTexts(List<String> own, StoredInputs inputs) {
+    List<String> all = new ArrayList<>(own);
     if (prefix != null) {
       all.addAll(inputs.textsWithPlaceholders(prefix.toString()));
     }

@@ -1,7 +1,6 @@
 package io.replistore.spring.internal.config;
 
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.core.ResolvableType;
@@ -10,13 +9,16 @@ import org.springframework.core.ResolvableType;
  * A property that a class or a placeholder asks for.
  *
  * @param name as it is looked up; only a canonical name also finds other spellings
- * @param defaultValue that of the code; the call may create an instance of the class
+ * @param defaultValue that of an annotation
+ * @param field the masked value in the application's own object; a default only if nothing has set
+ *     it
  * @param list the outermost list that it is a part of; a list comes from one source as a whole
  */
 record Declaration(
     String name,
     ResolvableType type,
-    Supplier<Optional<String>> defaultValue,
+    Optional<String> defaultValue,
+    Optional<String> field,
     @Nullable ConfigurationPropertyName list,
     Origin origin) {
   /**

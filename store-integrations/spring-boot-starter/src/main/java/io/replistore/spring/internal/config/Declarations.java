@@ -1,9 +1,7 @@
 package io.replistore.spring.internal.config;
 
-import io.replistore.core.recipes.config.DurationText;
 import io.replistore.spring.internal.config.Declaration.Origin;
 import java.lang.reflect.Field;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -13,16 +11,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aop.support.AopUtils;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.core.ResolvableType;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Collects the properties of classes, without binding them. The elements of lists and maps are
- * those that are stored. Not thread-safe.
+ * Collects the properties of classes, without binding or instantiating them. The elements of lists
+ * and maps are those that are stored. Not thread-safe.
  */
 final class Declarations {
   private static final int DECLARATIONS_MAX = 20_000;
@@ -38,7 +39,15 @@ final class Declarations {
   /** The classes that contain the current property, to end a cycle. */
   private final List<Class<?>> path = new ArrayList<>();
 
-  Declarations(StoredProperties properties) {
+  private final Set<ConfigurationPropertyName> skipped = new HashSet<>();
+  private final PropertyBinding binding;
+  private final Predicate<String> isSetOutside;
+
+  /** {@code isSetOutside} tests whether a source other than the store has a property. */
+  Declarations(
+      StoredProperties properties, PropertyBinding binding, Predicate<String> isSetOutside) {
+    this.binding = binding;
+    this.isSetOutside = isSetOutside;
     for (String property : properties.asMap().keySet()) {
       ConfigurationPropertyName name = StoredInputs.relaxed(property);
       stored.add(name);
@@ -52,6 +61,11 @@ final class Declarations {
     return found;
   }
 
+  /** Whether the binder looks up that text, but then binds the properties below it instead. */
+  boolean isSkipped(String property) {
+    return skipped.contains(StoredInputs.relaxed(property));
+  }
+
   void add(Declaration declaration) {
     found.add(declaration);
   }
@@ -59,22 +73,22 @@ final class Declarations {
   /**
    * Adds the properties of a class.
    *
-   * @param blank an instance without any bound property, which has the defaults
+   * @param instance the one that the application uses, if it exists
    */
   void addClass(
       ConfigurationPropertyName prefix,
       Class<?> type,
       boolean isBoundBySetters,
-      Supplier<Optional<Object>> blank,
+      Optional<Object> instance,
       Origin origin) {
-    addClass(prefix, type, isBoundBySetters, blank, null, origin);
+    addClass(prefix, type, isBoundBySetters, instance, null, origin);
   }
 
   private void addClass(
       ConfigurationPropertyName parent,
       Class<?> type,
       boolean isBoundBySetters,
-      Supplier<Optional<Object>> blank,
+      Optional<Object> instance,
       @Nullable ConfigurationPropertyName list,
       Origin origin) {
     if (!children.containsKey(parent) && (!origin.isListed() || path.contains(type))) {
@@ -84,14 +98,14 @@ final class Declarations {
     try {
       for (DeclaredProperty property :
           isBoundBySetters ? DeclaredProperty.ofAccessors(type) : DeclaredProperty.of(type)) {
-        Supplier<Optional<Object>> value =
-            () -> blank.get().flatMap(owner -> field(owner, property.name()));
+        Optional<Object> value = instance.flatMap(owner -> field(owner, property));
         ResolvableType target = property.target().getType();
         Declaration declaration =
             new Declaration(
                 property.below(parent).toString(),
                 target,
-                () -> annotated(property).or(() -> value.get().flatMap(Declarations::text)),
+                annotated(property),
+                value.flatMap(ShownText::ofField),
                 list,
                 origin);
         if (property.isAssigned() || !SetterTypes.isSimple(target.toClass())) {
@@ -109,7 +123,7 @@ final class Declarations {
       ConfigurationPropertyName name,
       Declaration declaration,
       boolean isAssigned,
-      Supplier<Optional<Object>> blank) {
+      Optional<Object> instance) {
     if (found.size() >= DECLARATIONS_MAX) {
       return;
     }
@@ -117,6 +131,7 @@ final class Declarations {
     boolean hasParts = children.containsKey(name);
     if (Map.class.isAssignableFrom(type)) {
       if (hasParts) {
+        skipped.add(name);
         addElements(
             name, declaration.type().asMap().getGeneric(1), declaration.list(), declaration);
       } else if (!stored.contains(name)) { // One text is not converted to a map.
@@ -124,15 +139,20 @@ final class Declarations {
       }
     } else if (type.isArray() || Collection.class.isAssignableFrom(type)) {
       addList(name, declaration);
-    } else if (stored.contains(name) || DeclaredProperty.of(type).isEmpty()) {
+    } else if (DeclaredProperty.of(type).isEmpty()) {
       if (isAssigned) {
         found.add(declaration);
       }
-    } else if (isShared(type) && isAssigned && !hasParts) {
-      found.add(declaration); // A converter creates it, as for a Resource.
+    } else if (isAssigned
+        && (stored.contains(name)
+            || (isShared(type) && !hasParts)
+            || isSetOutside.test(name.toString()))
+        && binding.convertsText(declaration.type())) {
+      found.add(declaration); // A converter creates it, and nested properties are not bound.
     } else {
+      skipped.add(name);
       Origin origin = isShared(type) ? declaration.origin().unlisted() : declaration.origin();
-      addClass(name, type, false, blank, declaration.list(), origin);
+      addClass(name, type, false, instance, declaration.list(), origin);
     }
   }
 
@@ -144,7 +164,13 @@ final class Declarations {
     ConfigurationPropertyName list = whole.list() == null ? name : whole.list();
     if (stored.contains(name) || !children.containsKey(name)) {
       found.add(
-          new Declaration(whole.name(), whole.type(), whole.defaultValue(), list, whole.origin()));
+          new Declaration(
+              whole.name(),
+              whole.type(),
+              whole.defaultValue(),
+              whole.field(),
+              list,
+              whole.origin()));
     } else {
       ResolvableType type = whole.type();
       addElements(
@@ -166,7 +192,8 @@ final class Declarations {
         isMap && (type.toClass() == Object.class || SetterTypes.isSimple(type.toClass()));
     for (ConfigurationPropertyName name : children.getOrDefault(parent, Set.of())) {
       Declaration element =
-          new Declaration(name.toString(), type, Optional::empty, list, whole.origin());
+          new Declaration(
+              name.toString(), type, Optional.empty(), Optional.empty(), list, whole.origin());
       if (isFlat) {
         if (stored.contains(name)) {
           found.add(element);
@@ -174,7 +201,7 @@ final class Declarations {
         addElements(name, type, list, whole);
       } else if (isMap
           || name.getLastElement(ConfigurationPropertyName.Form.UNIFORM).matches("\\d+")) {
-        addProperty(name, element, true, Optional::empty);
+        addProperty(name, element, true, Optional.empty());
       }
     }
   }
@@ -186,27 +213,18 @@ final class Declarations {
   }
 
   /** Reads the field, because a getter may do more than return it. */
-  private static Optional<Object> field(Object owner, String name) {
-    Field field = ReflectionUtils.findField(owner.getClass(), name);
+  private static Optional<Object> field(Object bean, DeclaredProperty property) {
+    Object owner = bean;
+    while (AopUtils.isAopProxy(owner)) { // The fields of a proxy are never set.
+      owner = AopProxyUtils.getSingletonTarget(owner);
+      if (owner == null) {
+        return Optional.empty();
+      }
+    }
+    Field field = ReflectionUtils.findField(owner.getClass(), property.name());
     return field != null && field.trySetAccessible()
         ? Optional.ofNullable(ReflectionUtils.getField(field, owner))
+            .filter(one -> ClassUtils.isAssignableValue(property.target().getType().toClass(), one))
         : Optional.empty();
-  }
-
-  /** Empty if the value has no form that an operator could type. */
-  private static Optional<String> text(Object value) {
-    if (value instanceof Duration duration) {
-      return Optional.of(DurationText.of(duration));
-    }
-    if (value instanceof Collection<?> all) {
-      List<String> parts =
-          all.stream()
-              .flatMap(one -> Optional.ofNullable(one).flatMap(Declarations::text).stream())
-              .toList();
-      return Optional.of(String.join(",", parts)).filter(joined -> parts.size() == all.size());
-    }
-    return Optional.of(value)
-        .filter(one -> SetterTypes.isSimple(one.getClass()))
-        .map(one -> one instanceof Enum<?> constant ? constant.name() : one.toString());
   }
 }

@@ -1,21 +1,20 @@
 package io.replistore.spring.internal.config;
 
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.springframework.boot.context.event.ApplicationEnvironmentPreparedEvent;
 import org.springframework.boot.context.logging.LoggingApplicationListener;
-import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.PropertySource;
+import org.springframework.core.env.PropertySources;
 
 /**
  * Records the properties that are read before the store opens, such as those of conditions and of
@@ -24,21 +23,20 @@ import org.springframework.core.env.PropertySource;
 public final class EarlyReads implements ApplicationListener<ApplicationEvent>, Ordered {
   private static final String PROBE = "replistore-early-lookups";
 
-  /** Read before the recording starts. */
-  private static final List<ConfigurationPropertyName> OF_FILES =
-      Stream.of("spring.config", "spring.profiles").map(ConfigurationPropertyName::of).toList();
-
-  /** The starter applies these itself. */
-  private static final ConfigurationPropertyName LOG_LEVELS =
-      ConfigurationPropertyName.of("logging.level");
-
   /** Is not a lambda, so that the names can be taken from the probe. */
   private static final class Lookups implements Consumer<String> {
-    final Set<String> names = ConcurrentHashMap.newKeySet();
+    /** Each name with the sources of its first lookup, because later ones may be added. */
+    final Map<String, List<PropertySource<?>>> sourcesByName = new ConcurrentHashMap<>();
+
+    private final PropertySources sources;
+
+    Lookups(PropertySources sources) {
+      this.sources = sources;
+    }
 
     @Override
     public void accept(String name) {
-      names.add(name);
+      sourcesByName.computeIfAbsent(name, unused -> snapshot(sources));
     }
   }
 
@@ -54,7 +52,8 @@ public final class EarlyReads implements ApplicationListener<ApplicationEvent>, 
       prepared
           .getEnvironment()
           .getPropertySources()
-          .addFirst(new LookupProbe(PROBE, new Lookups()));
+          .addFirst(
+              new LookupProbe(PROBE, new Lookups(prepared.getEnvironment().getPropertySources())));
     } else if (event instanceof ContextRefreshedEvent refreshed
         && refreshed.getApplicationContext().getEnvironment()
             instanceof ConfigurableEnvironment environment) {
@@ -62,17 +61,25 @@ public final class EarlyReads implements ApplicationListener<ApplicationEvent>, 
     }
   }
 
-  /** Ends the recording, and returns a test for the properties that have been read. */
-  static Predicate<String> end(ConfigurableEnvironment environment) {
+  /** Ends the recording. */
+  static EarlyReaders end(ConfigurableEnvironment environment) {
     PropertySource<?> probe = environment.getPropertySources().remove(PROBE);
-    Set<ConfigurationPropertyName> read =
+    return new EarlyReaders(
         probe != null && probe.getSource() instanceof Lookups lookups
-            ? lookups.names.stream().map(StoredInputs::relaxed).collect(Collectors.toSet())
-            : Set.of();
-    return property -> {
-      ConfigurationPropertyName name = StoredInputs.relaxed(property);
-      return !LOG_LEVELS.isAncestorOf(name)
-          && (read.contains(name) || OF_FILES.stream().anyMatch(one -> one.isAncestorOf(name)));
-    };
+            ? lookups.sourcesByName
+            : Map.of(),
+        snapshot(environment.getPropertySources()));
+  }
+
+  /** Without the probe, and without Spring Boot's view of all sources, which follows changes. */
+  private static List<PropertySource<?>> snapshot(PropertySources sources) {
+    List<PropertySource<?>> all = new ArrayList<>();
+    for (PropertySource<?> one : sources) {
+      if (!(one instanceof LookupProbe)
+          && !ConfigurationPropertySources.isAttachedConfigurationPropertySource(one)) {
+        all.add(one);
+      }
+    }
+    return all;
   }
 }

@@ -41,7 +41,12 @@ final class KeyMatches {
     }
 
     Optional<String> declaredDefault() {
-      return Optional.ofNullable(declaration).flatMap(one -> one.defaultValue().get());
+      return Optional.ofNullable(declaration).flatMap(Declaration::defaultValue);
+    }
+
+    /** The value of its field, unless that may be the stored one. */
+    Optional<String> unboundField() {
+      return Optional.ofNullable(entry == null ? declaration : null).flatMap(Declaration::field);
     }
 
     /** Whether a declaration shows that the application gets the stored value. */

@@ -6,7 +6,6 @@ import io.replistore.spring.internal.config.KeyMatches.Match;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 
@@ -15,20 +14,24 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
  * which are unread.
  *
  * @param root the prefix of its properties
- * @param blank an instance without any bound property
  */
-record LiveSettings(String root, Class<?> type, Supplier<Optional<Object>> blank) {
-  /** {@code isRead} tests whether the binding has looked up a property. */
-  List<ConfigSetting> of(StoredProperties stored, Predicate<String> isRead) {
+record LiveSettings(String root, Class<?> type, PropertyBinding binding) {
+  /**
+   * @param value what {@code stored} was bound to; empty if that has failed
+   * @param isLookedUp tests whether the binding has looked up a property
+   */
+  List<ConfigSetting> of(
+      StoredProperties stored, Optional<Object> value, Predicate<String> isLookedUp) {
     ConfigurationProperties options =
         AnnotatedElementUtils.findMergedAnnotation(type, ConfigurationProperties.class);
-    Declarations declarations = new Declarations(stored);
+    Declarations declarations = new Declarations(stored, binding, name -> false);
     declarations.addClass(
         StoredInputs.relaxed(root),
         type,
         false,
-        blank,
+        value,
         new Declaration.Origin(true, options != null && options.ignoreInvalidFields()));
+    Predicate<String> isRead = isLookedUp.and(name -> !declarations.isSkipped(name));
     return KeyMatches.of(stored, declarations.all()).stream()
         .map(match -> setting(match, stored, isRead))
         .toList();
@@ -36,7 +39,7 @@ record LiveSettings(String root, Class<?> type, Supplier<Optional<Object>> blank
 
   private static ConfigSetting setting(
       Match match, StoredProperties stored, Predicate<String> isRead) {
-    Optional<String> otherwise = match.declaredDefault();
+    Optional<String> otherwise = match.declaredDefault().or(match::unboundField);
     if (match.entry() == null) {
       return match.setting(State.DEFAULT, otherwise, otherwise);
     }

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -71,7 +72,7 @@ public final class LiveViews {
     Function<Binder, T> creator = with.binding().creator(ROOT, type);
     PropertySources environment = with.context().getEnvironment().getPropertySources();
     boolean hasPropertySource = with.context().containsBean(StorePropertySource.BEAN);
-    LiveSettings settings = new LiveSettings(ROOT, type, with.binding().blank(type));
+    LiveSettings settings = new LiveSettings(ROOT, type, with.binding());
     AtomicBoolean hasPlaceholders = new AtomicBoolean();
     Set<String> warnings = ConcurrentHashMap.newKeySet();
     BiFunction<StoredProperties, ConfigValues, T> bind =
@@ -85,10 +86,18 @@ public final class LiveViews {
             stored.warn(read::contains, warnings);
             Predicate<String> isRead = name -> read.contains(name) && !stored.isSkippedFile(name);
             stored.report(
-                values, entry -> !isRead.test(entry.property()), () -> settings.of(stored, isRead));
+                values,
+                entry -> !isRead.test(entry.property()),
+                Set::of,
+                () -> settings.of(stored, Optional.of(value), isRead));
             return value;
           } catch (BindException e) {
             ListGaps.rethrowGap(e);
+            stored.report(
+                values,
+                entry -> false,
+                Set::of,
+                () -> settings.of(stored, Optional.empty(), name -> true));
             RuntimeException rejection = StoredProperties.rejection(stored.explain(e, bound));
             // The property source cannot check its values against views that open after it.
             throw hasPropertySource && stored.hasPlaceholders()

@@ -37,7 +37,7 @@ final class LogLevels {
         StoredInputs.relaxed("logging"),
         Logging.class,
         false,
-        Optional::empty,
+        Optional.empty(),
         new Declaration.Origin(false, false));
   }
 

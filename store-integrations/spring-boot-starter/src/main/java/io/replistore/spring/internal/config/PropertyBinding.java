@@ -4,13 +4,13 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.BeanUtils;
+import org.springframework.beans.SimpleTypeConverter;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.ConfigurationPropertiesBindHandlerAdvisor;
@@ -33,13 +33,13 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.convert.ConversionService;
+import org.springframework.core.convert.TypeDescriptor;
 import org.springframework.core.convert.support.DefaultConversionService;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.MutablePropertySources;
 import org.springframework.core.env.PropertySource;
 import org.springframework.format.support.FormattingConversionService;
 import org.springframework.util.ClassUtils;
-import org.springframework.util.function.SingletonSupplier;
 import org.springframework.validation.Validator;
 import org.springframework.validation.annotation.Validated;
 import org.springframework.validation.beanvalidation.LocalValidatorFactoryBean;
@@ -130,19 +130,19 @@ final class PropertyBinding {
         binder.bindOrCreate(options.prefix(), Bindable.of(type), handler(options, validators));
   }
 
-  /** An instance with the defaults of {@code type}, created on first use if that is possible. */
-  Supplier<Optional<Object>> blank(Class<?> type) {
-    return SingletonSupplier.of(
-        () -> {
-          try {
-            return LifeCycles.needsCleanup(ResolvableType.forClass(type))
-                ? Optional.empty()
-                : Optional.<Object>of(
-                    binder(List.of(), new BoundValues(List.of())).bindOrCreate("blank", type));
-          } catch (RuntimeException | LinkageError e) {
-            return Optional.empty(); // The constructor requires a property.
-          }
-        });
+  /** Whether a binder has a converter or an editor that creates a {@code type} from one text. */
+  boolean convertsText(ResolvableType type) {
+    TypeDescriptor target = new TypeDescriptor(type, null, null);
+    if (Stream.concat(
+            conversions.stream(), Stream.of(ApplicationConversionService.getSharedInstance()))
+        .anyMatch(one -> one.canConvert(TypeDescriptor.valueOf(String.class), target))) {
+      return true;
+    }
+    SimpleTypeConverter editors = new SimpleTypeConverter();
+    context.getBeanFactory().copyRegisteredEditorsTo(editors);
+    return editors.getDefaultEditor(type.toClass()) != null
+        || editors.hasCustomEditorForElement(type.toClass(), null)
+        || BeanUtils.findEditorByConvention(type.toClass()) != null;
   }
 
   /** As much of {@link #trial} as is possible without an instance. */

@@ -3,7 +3,6 @@ package io.replistore.spring.internal.config;
 import io.replistore.api.admin.ConfigSetting;
 import io.replistore.api.admin.ConfigSetting.State;
 import io.replistore.spring.internal.config.KeyMatches.Match;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -17,8 +16,6 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.core.env.MutablePropertySources;
 import org.springframework.core.env.PropertySource;
-import org.springframework.util.ClassUtils;
-import org.springframework.util.unit.DataSize;
 
 /**
  * Describes how the application uses the keys of the property source. Any code may read the
@@ -31,16 +28,21 @@ final class PropertySettings {
    * @param applied what the environment has
    * @param received the last stored properties that have reached all beans
    * @param stale the properties that beans may lack, each with the older value if that is known
-   * @param isEarly tests whether a property was read before the store opened
    */
   record Use(
       Map<String, Object> applied,
       Map<String, Object> received,
       Map<String, StaleProperties.Held> stale,
-      Set<String> fallbacks,
-      Predicate<String> isEarly) {}
+      Set<String> fallbacks) {
+    /** All beans have {@code stored}. */
+    static Use of(Map<String, Object> stored) {
+      return new Use(stored, stored, Map.of(), Set.of());
+    }
+  }
 
   private final Use use;
+  private final EarlyReaders early;
+  private final Predicate<Match> isOnlyReadEarly;
   private final SourceLookup above;
   private final SourceLookup applied;
   private final SourceLookup received;
@@ -49,13 +51,16 @@ final class PropertySettings {
   private final Set<ConfigurationPropertyName> fallbacks;
 
   /** {@code environment} includes a source for the store. */
-  PropertySettings(MutablePropertySources environment, Use use) {
+  PropertySettings(
+      MutablePropertySources environment, Use use, EarlyReaders early, StoredInputs inputs) {
     List<PropertySource<?>> sources =
         environment.stream()
             .filter(one -> !ConfigurationPropertySources.isAttachedConfigurationPropertySource(one))
             .toList();
     int store = sources.indexOf(PropertySource.named(StorePropertySource.NAME));
     this.use = use;
+    this.early = early;
+    this.isOnlyReadEarly = early.areOnlyReaders(inputs);
     this.above = new SourceLookup(sources.subList(0, store));
     this.applied = SourceLookup.of(use.applied());
     this.received = SourceLookup.of(use.received());
@@ -85,7 +90,10 @@ final class PropertySettings {
     }
     String property = match.property();
     ConfigurationPropertyName name = StoredInputs.relaxed(property);
-    Optional<String> otherwise = outside(below, match).or(match::declaredDefault);
+    Optional<String> otherwise =
+        outside(below, match)
+            .or(match::declaredDefault)
+            .or(() -> match.unboundField().filter(value -> !mayBeBound(name)));
     Optional<String> current = applied.find(property);
     ConfigurationPropertyName list =
         match.declaration() == null ? null : match.declaration().list();
@@ -95,10 +103,13 @@ final class PropertySettings {
     if (fallbacks.contains(name)) {
       return match.setting(State.FALLBACK, otherwise, current.or(() -> otherwise));
     }
-    if (use.isEarly().test(property)) {
-      // With a stored value, the readers before and after the store has opened disagree.
-      return match.setting(
-          State.READ_EARLY, otherwise, otherwise.filter(same -> match.entry() == null));
+    if (isOnlyReadEarly.test(match)) { // A restart changes nothing, so it is not stale.
+      if (early.miss(match)) {
+        return match.setting(State.READ_EARLY, otherwise, Optional.empty());
+      }
+      return match.entry() == null
+          ? match.setting(State.DEFAULT, otherwise, otherwise)
+          : match.setting(State.IN_EFFECT, otherwise, match.stored());
     }
     StaleProperties.Held held = stale.get(name);
     if (held != null) {
@@ -114,8 +125,14 @@ final class PropertySettings {
       return match.setting(State.DEFAULT, otherwise, otherwise);
     }
     return match.isReceived()
-        ? match.setting(State.IN_EFFECT, otherwise, current)
+        ? match.setting(early.miss(match) ? State.READ_EARLY : State.IN_EFFECT, otherwise, current)
         : match.setting(State.UNKNOWN, otherwise, Optional.empty());
+  }
+
+  /** Whether a bean's field may have a value of some source, also one that was deleted since. */
+  private boolean mayBeBound(ConfigurationPropertyName name) {
+    return Stream.of(above, applied, below).anyMatch(sources -> sources.hasAny(name))
+        || stale.keySet().stream().anyMatch(one -> name.equals(one) || name.isAncestorOf(one));
   }
 
   private Optional<String> older(
@@ -139,19 +156,8 @@ final class PropertySettings {
         : value;
   }
 
-  /**
-   * Access to a configuration must not reveal the passwords in the application's files and
-   * environment, so only values of types that hold no such text are shown.
-   */
   private static String shown(Match match, String value) {
-    Class<?> type =
-        match.declaration() == null
-            ? String.class
-            : ClassUtils.resolvePrimitiveIfNecessary(match.declaration().type().toClass());
-    boolean isShown =
-        type.isEnum()
-            || Number.class.isAssignableFrom(type)
-            || List.of(Boolean.class, Duration.class, DataSize.class).contains(type);
-    return isShown ? value : SourceLookup.HIDDEN;
+    return ShownText.of(
+        match.declaration() == null ? String.class : match.declaration().type().toClass(), value);
   }
 }

@@ -6,18 +6,14 @@ import io.replistore.core.recipes.config.RequiredConfigReader;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -63,7 +59,7 @@ final class StorePropertiesReader implements RequiredConfigReader<Map<String, Ob
   private final Set<Trial> passed = ConcurrentHashMap.newKeySet();
   private final Misspellings misspellings = new Misspellings();
   private final List<ConfiguredBean> configured = new ArrayList<>();
-  private final Map<String, Supplier<Optional<Object>>> blanks = new HashMap<>();
+  private final PropertyListing.Application application;
   private final Function<Map<String, Object>, PropertySettings.Use> use;
   private final Set<String> warnings = ConcurrentHashMap.newKeySet();
 
@@ -94,6 +90,7 @@ final class StorePropertiesReader implements RequiredConfigReader<Map<String, Ob
       String prefix,
       ConfigurableApplicationContext context,
       PropertyBinding binding,
+      EarlyReaders early,
       Function<Map<String, Object>, PropertySettings.Use> use) {
     this.use = use;
     this.prefix = prefix;
@@ -107,6 +104,7 @@ final class StorePropertiesReader implements RequiredConfigReader<Map<String, Ob
                     new OriginTrackedMapPropertySource(StorePropertySource.NAME, values, true)));
     trials.add(trial((binder, sources) -> LogLevels.read(binder)));
     ConfigurableListableBeanFactory beans = context.getBeanFactory();
+    this.application = new PropertyListing.Application(configured, beans, binding, early);
     for (String name : beans.getBeanDefinitionNames()) {
       Class<?> type = beans.getType(name, false);
       if (type != null
@@ -152,9 +150,6 @@ final class StorePropertiesReader implements RequiredConfigReader<Map<String, Ob
       Trial declarations = trial(binding.declarationTrial(type, bound, isValidated));
       classes.add(new ClassTrial(bound.prefix(), declarations, setters, isValidated));
     } else {
-      if (factory == null) { // A Bean method may set other defaults.
-        blanks.put(name, binding.blank(type));
-      }
       Consumer<Binder> instance = binding.trial(type, bound, isValidated);
       classes.add(
           new ClassTrial(
@@ -207,6 +202,9 @@ final class StorePropertiesReader implements RequiredConfigReader<Map<String, Ob
 
   @Override
   public Map<String, Object> read(ConfigValues values) {
+    // Without valid values, the application runs on its other sources.
+    StoredProperties none = new StoredProperties(prefix);
+    none.report(values, entry -> false, Set::of, () -> listing(none).settings(use.apply(Map.of())));
     return ListGaps.closing(
         new StoredProperties(prefix, values, ""), stored -> check(stored, values));
   }
@@ -236,34 +234,18 @@ final class StorePropertiesReader implements RequiredConfigReader<Map<String, Ob
         misspellings
             .given(inputs.textsWithPlaceholders())
             .or(name -> stored.isFile(name) && !isDeclared.test(name));
-    Set<String> overridden = overridden(stored);
+    PropertyListing listing = listing(stored);
+    Set<String> overridden = listing.overridden(inputs);
     stored.report(
         values,
         entry -> isUnread.test(entry.property()) || overridden.contains(entry.name()),
-        () ->
-            new PropertySettings(sourcesWith(stored.asMap()), use.apply(stored.asMap()))
-                .of(matches(stored)));
+        listing::tooLate,
+        () -> listing.settings(use.apply(stored.asMap())));
     return stored.asMap();
   }
 
-  /** The keys that another spelling overrides. */
-  private Set<String> overridden(StoredProperties stored) {
-    return KeyMatches.hasSeveralSpellings(stored)
-        ? matches(stored).stream()
-            .filter(match -> match.winner() != null)
-            .map(KeyMatches.Match::name)
-            .collect(Collectors.toSet())
-        : Set.of();
-  }
-
-  private List<KeyMatches.Match> matches(StoredProperties stored) {
-    Declarations declarations = new Declarations(stored);
-    StoredInputs inputs = inputs(stored.asMap());
-    LogLevels.declare(declarations);
-    for (ConfiguredBean bean : configured) {
-      bean.declare(declarations, inputs, blanks.getOrDefault(bean.name(), Optional::empty));
-    }
-    return KeyMatches.of(stored, declarations.all());
+  private PropertyListing listing(StoredProperties stored) {
+    return new PropertyListing(application, stored, () -> sourcesWith(stored.asMap()));
   }
 
   private List<String> classProblems(

@@ -17,7 +17,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,6 +50,7 @@ public final class StorePropertySource
 
   private final ConfigurableApplicationContext context;
   private final LiveViews live;
+  private final EarlyReaders early;
   private final StorePropertiesReader reader;
   private final LogLevels logLevels;
   private final ConfigView<Map<String, Object>> view;
@@ -77,15 +77,8 @@ public final class StorePropertySource
 
   private volatile Staleness staleness = new Staleness(List.of(), false);
 
-  /** Tests whether a property was read before the store opened. */
-  @GuardedBy("this")
-  private Predicate<String> isEarly;
-
   private volatile Progress progress =
-      new Progress(
-          Map.of(),
-          new PropertySettings.Use(Map.of(), Map.of(), Map.of(), Set.of(), name -> false),
-          new CompletableFuture<>());
+      new Progress(Map.of(), PropertySettings.Use.of(Map.of()), new CompletableFuture<>());
 
   /**
    * For operators, who must not wait for a refresh that hangs.
@@ -102,8 +95,8 @@ public final class StorePropertySource
       String prefix, ConfigurableApplicationContext context, LiveViews live) {
     this.context = context;
     this.live = live;
-    this.isEarly = EarlyReads.end(context.getEnvironment()); // before the checks read anything
-    this.reader = new StorePropertiesReader(prefix, context, live.binding(), this::useOf);
+    this.early = EarlyReads.end(context.getEnvironment()); // before the checks read anything
+    this.reader = new StorePropertiesReader(prefix, context, live.binding(), early, this::useOf);
     this.logLevels = new LogLevels(context);
     this.view = live.open(prefix, reader, reader::relax, true);
     this.ready = view.ready();
@@ -127,12 +120,7 @@ public final class StorePropertySource
 
   @Override
   public synchronized void initialize(ListableBeanFactory beans) {
-    // A binder does not look up nested properties that no source has.
-    List<ConfiguredBean> created =
-        reader.beans().stream()
-            .filter(bean -> context.getBeanFactory().containsSingleton(bean.name()))
-            .toList();
-    isEarly = isEarly.or(name -> created.stream().anyMatch(bean -> bean.isBoundTo(name)));
+    early.onOpened(reader.beans(), bean -> context.getBeanFactory().containsSingleton(bean.name()));
     boolean isCurrent = isCurrent();
     Optional<ConfigVersion<Map<String, Object>>> found = ConfigStartup.current(view);
     if (found.isPresent() && view instanceof StoreConfig<Map<String, Object>> config) {
@@ -222,7 +210,7 @@ public final class StorePropertySource
         new Progress(
             stored.value(),
             new PropertySettings.Use(
-                applied.value(), inEffect.value(), stale.values(), fallbacks(), isEarly),
+                applied.value(), inEffect.value(), stale.values(), fallbacks()),
             new CompletableFuture<>());
     before.replaced().complete(null);
     if (view instanceof StoreConfig<Map<String, Object>> config) {

@@ -21,6 +21,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -168,15 +169,21 @@ final class StoredProperties {
     return !entry.name().equals(suppliers.get(entry.property()));
   }
 
-  /** Reports which keys among {@code values} are unread, and how the others are used. */
+  /**
+   * Reports which keys among {@code values} are unread, and how the others are used.
+   *
+   * @param alsoUnread the names of further keys, which are determined on demand
+   */
   void report(
-      ConfigValues values, Predicate<Entry> isUnread, Supplier<List<ConfigSetting>> settings) {
+      ConfigValues values,
+      Predicate<Entry> isUnread,
+      Supplier<Set<String>> alsoUnread,
+      Supplier<List<ConfigSetting>> settings) {
+    List<String> unread =
+        entries.stream().filter(isUnread.or(this::isReplaced)).map(Entry::name).toList();
     TrackedValues.report(
         values,
-        entries.stream()
-            .filter(isUnread.or(this::isReplaced))
-            .map(Entry::name)
-            .collect(Collectors.toSet()),
+        () -> Stream.concat(unread.stream(), alsoUnread.get().stream()).collect(Collectors.toSet()),
         settings);
   }
 
