@@ -76,7 +76,9 @@ public enum Alarm {
   /**
    * This member has replaced data that may hold writes that the cluster lacks, and keeps it in the
    * subdirectory {@code kept} of its data directory. {@link LocalHealth#reason} has the paths and
-   * revisions. The alarm ends when an operator has removed them.
+   * revisions. The alarm ends when an operator has removed them. The leader also raises it if the
+   * cluster was bootstrapped empty, and its backup target has the backups of an earlier cluster
+   * with the same name.
    *
    * @since 0.4.0
    */

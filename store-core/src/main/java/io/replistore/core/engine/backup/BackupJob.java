@@ -209,6 +209,7 @@ final class BackupJob implements ScheduledBackups {
         }
         return;
       }
+      ownFiles.recheckPredecessor();
       boolean isNeeded = keepChanges();
       if (check != null || isDue() || (isNeeded && !hasFailed)) {
         backUpAfterCheck();
@@ -336,6 +337,7 @@ final class BackupJob implements ScheduledBackups {
             target, name.text(), out -> creator.write(out, schedule.options()).summary());
     progress = progress.succeeded(begun, name.time(), schedule.every());
     changes.onBackup(made.header());
+    ownFiles.onCreated(name);
     log.info("backup completed name={} revision={}", name.text(), made.revision());
     return name;
   }
@@ -386,6 +388,11 @@ final class BackupJob implements ScheduledBackups {
 
   boolean isClosed() {
     return isClosed;
+  }
+
+  /** Describes backups of an earlier cluster that were not restored. Only the leader checks. */
+  Optional<String> predecessor() {
+    return ownFiles.predecessor().filter(found -> progress.isInCharge()).map(Predecessor::describe);
   }
 
   /** Whether the job needs an operator's attention. */

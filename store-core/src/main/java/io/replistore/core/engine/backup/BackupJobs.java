@@ -31,6 +31,10 @@ public final class BackupJobs implements AutoCloseable {
     state
         .alarmSources()
         .raiseWhen(Alarm.NO_BACKUP, () -> jobs.stream().anyMatch(BackupJob::needsAttention));
+    state
+        .alarmSources()
+        .reportPredecessor(
+            () -> jobs.stream().flatMap(job -> job.predecessor().stream()).findFirst());
   }
 
   public ScheduledBackups start(BackupTarget target, BackupSchedule schedule) {

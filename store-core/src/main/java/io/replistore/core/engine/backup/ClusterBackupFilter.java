@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,6 +40,8 @@ final class ClusterBackupFilter {
   /** The timestamps in the names of all files, including those of other clusters. */
   private final Set<Instant> taken = new HashSet<>();
 
+  private volatile Optional<Predecessor> predecessor = Optional.empty();
+
   ClusterBackupFilter(BackupTarget target, BackupCreator creator, ClusterState cluster) {
     this.target = target;
     this.creator = creator;
@@ -53,6 +56,7 @@ final class ClusterBackupFilter {
     List<BackupName> names = listNames();
     known.keySet().retainAll(Set.copyOf(names));
     names.stream().filter(name -> !known.containsKey(name)).forEach(this::read);
+    findPredecessor(Optional.empty());
     Optional<String> id = creator.clusterId();
     Revision revision = creator.revision();
     return known.values().stream()
@@ -60,6 +64,41 @@ final class ClusterBackupFilter {
         .filter(file -> file.header().clusterId().equals(id) && !file.revision().isAfter(revision))
         .sorted(ArchiveFile.NEWEST_FIRST)
         .toList();
+  }
+
+  /** As of the last listing or backup. Any thread. */
+  Optional<Predecessor> predecessor() {
+    return predecessor;
+  }
+
+  void onCreated(BackupName name) {
+    findPredecessor(Optional.of(name.time()));
+  }
+
+  /** Ends the alarm soon after an operator has moved the files, instead of at the next backup. */
+  void recheckPredecessor() {
+    try {
+      if (predecessor.isPresent()) {
+        list();
+      }
+    } catch (IOException | RuntimeException e) {
+      log.debug("cannot list the backups", e); // The next backup reports a failing target.
+    }
+  }
+
+  private void findPredecessor(Optional<Instant> created) {
+    List<ArchiveFile> files = known.values().stream().flatMap(Optional::stream).toList();
+    Optional<String> id = creator.clusterId();
+    Stream<Instant> own =
+        files.stream().filter(file -> file.header().clusterId().equals(id)).map(ArchiveFile::time);
+    Optional<Predecessor> found =
+        Stream.concat(own, created.stream())
+            .min(Instant::compareTo)
+            .flatMap(first -> Predecessor.find(files, id, creator.revision().value(), first));
+    if (found.isPresent() && predecessor.isEmpty()) {
+      log.warn("backups of an earlier cluster were not restored: {}", found.get().describe());
+    }
+    predecessor = found;
   }
 
   /** Lists all files with this cluster's name, so that {@link #newName} avoids them. */

@@ -13,9 +13,11 @@ import io.replistore.core.recipes.request.BlockedRecipes;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -29,6 +31,8 @@ public final class AlarmSources {
   private final Duties duties;
   private final BlockedRecipes blockedRecipes = new BlockedRecipes();
   private final Map<Alarm, BooleanSupplier> conditions = new ConcurrentHashMap<>();
+
+  private volatile Supplier<Optional<String>> predecessor = Optional::empty;
 
   AlarmSources(
       Host host,
@@ -50,10 +54,18 @@ public final class AlarmSources {
     conditions.put(alarm, condition);
   }
 
+  /** Raises {@link Alarm#DATA_SET_ASIDE} while {@code source} describes unrestored backups. */
+  public void reportPredecessor(Supplier<Optional<String>> source) {
+    predecessor = source;
+  }
+
   /** {@code health} with the explanations of {@code alarms} added to its reason. */
   public LocalHealth explained(LocalHealth health, Set<Alarm> alarms) {
     Map<Alarm, String> texts = new HashMap<>(host.alarms());
     texts.putAll(duties.alarms());
+    predecessor
+        .get()
+        .ifPresent(text -> texts.merge(Alarm.DATA_SET_ASIDE, text, (a, b) -> a + "; " + b));
     texts.put(Alarm.RECIPE_BLOCKED, blockedRecipes.describe());
     texts.put(Alarm.TOO_MANY_LEASES, leases.describe());
     Stream<String> added = alarms.stream().sorted().map(alarm -> texts.getOrDefault(alarm, ""));
@@ -85,6 +97,9 @@ public final class AlarmSources {
     }
     if (!blockedRecipes.isEmpty()) {
       alarms.add(Alarm.RECIPE_BLOCKED);
+    }
+    if (predecessor.get().isPresent()) {
+      alarms.add(Alarm.DATA_SET_ASIDE);
     }
     if (leases.isLow()) {
       alarms.add(Alarm.TOO_MANY_LEASES);

@@ -21,7 +21,7 @@ const ALARMS = {
   CONFIG_REJECTED: "The application rejects a stored configuration",
   CLUSTER_ID_MISMATCH: "Another cluster with this name is running",
   DATA_UNVERIFIED: "The corruption check of a member is overdue",
-  DATA_SET_ASIDE: "A member keeps replaced data that the cluster may lack",
+  DATA_SET_ASIDE: "A member keeps replaced data that the cluster may lack, or has found backups of an earlier cluster",
 };
 
 const CONDITIONS = {

@@ -11,12 +11,16 @@ import io.replistore.raft.internal.common.peers.KnownPeers;
 import io.replistore.raft.internal.control.loop.MemberBase;
 import io.replistore.raft.internal.io.jraft.MemberDisk;
 import java.util.concurrent.Executor;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Takes a member out of {@code OPENING}: it runs with its data, or leaves the start to its {@link
  * Bootstrap}.
  */
 public final class MemberStart {
+  private static final Logger log = LoggerFactory.getLogger(MemberStart.class);
+
   private final RaftStoreConfig config;
   private final Members members;
   private final Lifecycle lifecycle;
@@ -53,6 +57,12 @@ public final class MemberStart {
     if (!lifecycle.isActive()) {
       standBy(onDisk);
     } else if (hasData()) {
+      if (config.restoreFrom().isPresent()) {
+        log.info(
+            "restoreFrom is not used, because this member has data; only empty members restore store={} member={}",
+            members.cluster(),
+            members.self());
+      }
       runWithData(onDisk);
     } else {
       runWithoutData(onDisk);
