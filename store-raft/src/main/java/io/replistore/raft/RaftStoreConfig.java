@@ -546,7 +546,7 @@ public final class RaftStoreConfig {
           SettingsReader.read(StoreKind.RAFT, Objects.requireNonNull(file, "file"), overrides));
     }
 
-    private Builder apply(Settings read) {
+    Builder apply(Settings read) {
       if (read.hasAny("tls.private-key", "tls.trusted-ca")) {
         read.required("tls.certificate", Path.class, "tls.*");
       }

@@ -44,7 +44,17 @@ public final class SettingsReader {
 
   /** Reads the file, if there is one, and then the sources; the last non-empty value wins. */
   public static Settings read(StoreKind mode, @Nullable Path file, Map<?, ?>... sources) {
-    SettingsReader reader = new SettingsReader(mode);
+    return read(new SettingsReader(mode), file, sources);
+  }
+
+  /** The same for a member, with the {@link ServiceProperties}. */
+  public static Settings readService(Path file, Map<?, ?>... sources) {
+    SettingsReader reader = new SettingsReader(StoreKind.RAFT);
+    reader.known.putAll(ServiceProperties.FORMATS);
+    return read(reader, file, sources);
+  }
+
+  private static Settings read(SettingsReader reader, @Nullable Path file, Map<?, ?>[] sources) {
     if (file != null) {
       reader.add(SettingsFile.read(file), true);
     }
@@ -109,7 +119,9 @@ public final class SettingsReader {
   private void onUnknown(String name, String text, boolean isShared, Set<String> set) {
     String closest = Typos.closest(name, known.keySet());
     Optional<Option> row =
-        Options.TABLE.stream().filter(option -> isWithin(name, option)).findFirst();
+        Options.TABLE.stream()
+            .filter(option -> isWithin(name, option) && !isReadSection(option))
+            .findFirst();
     boolean isMode =
         Names.distance(name, "replistore.mode") == 0 && text.equalsIgnoreCase(mode.name());
     if (isMode
@@ -132,6 +144,11 @@ public final class SettingsReader {
             || option.property().matches(".*\\.(backup|config|gateway|registration)");
     return name.matches(
         "(?i)" + option.property().replaceAll("[.-]", "[._-]?") + (hasParts ? "([._\\[].*)?" : ""));
+  }
+
+  /** An unknown name in such a section is a typo, and no property of the starter. */
+  private boolean isReadSection(Option option) {
+    return known.keySet().stream().anyMatch(name -> name.startsWith(option.property() + "."));
   }
 
   private String whyUnread(Option option) {

@@ -3,21 +3,20 @@ package io.replistore.examples;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.replistore.core.BackupFolder;
 import io.replistore.core.LoopbackPorts;
-import io.replistore.raft.RaftStoreConfig;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
+import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,65 +31,137 @@ class PlainServiceTest {
 
   @TempDir Path folder;
   private final List<Integer> ports = LoopbackPorts.free(9);
-  private final Map<Integer, PlainService> services = new ConcurrentHashMap<>();
-  private final ExecutorService threads = Executors.newCachedThreadPool();
+  private final Map<Integer, Thread> services = new HashMap<>();
 
   @AfterEach
-  void stop() {
-    threads.shutdownNow();
-    services.values().forEach(PlainService::stop);
+  void stop() throws InterruptedException {
+    services.values().forEach(Thread::interrupt);
+    for (Thread service : services.values()) {
+      service.join();
+    }
   }
 
   @Test
-  void threeMembers_shareOneCertificate_andRenewItOneAtATime() throws Exception {
+  void cluster_replacesAMember_andReturnsAfterTheLossOfAllDisks() throws Exception {
     run("openssl req");
-    Files.createDirectory(folder.resolve("backups"));
-    for (Future<?> started : List.of(start(0), start(1), start(2))) {
-      started.get();
-    }
-    await()
-        .atMost(Duration.ofMinutes(1))
-        .ignoreExceptions()
-        .untilAsserted(
-            () -> {
-              assertThat(get(6, "/health")).contains("true");
-              assertThat(get(6, "/livez") + get(6, "/readyz")).contains("ok");
-              assertThat(get(7, "/metrics")).contains("replistore_certificate_remaining_seconds");
-              assertThat(get(3, "/console/")).contains("<html");
-              assertThat(folder.resolve("backups")).isNotEmptyDirectory();
-            });
+    run("openssl rand");
+    String password = Files.readString(folder.resolve("root.password")).strip();
+    Path backups = Files.createDirectory(folder.resolve("backups"));
+    start(0, "first");
+    eventually(() -> assertThat(get(6, "/livez")).contains("ok"));
+    start(1, "first");
+    start(2, "first");
+    eventually(
+        () -> {
+          assertThat(get(6, "/health")).contains("true");
+          assertThat(get(6, "/readyz")).contains("ok");
+          assertThat(get(7, "/metrics")).contains("replistore_certificate_remaining_seconds");
+          assertThat(get(3, "/console/")).contains("<html");
+          String root = login(1, "root", password);
+          post(1, "auth/user/add", root, "{'name':'alice','password':'hers'}");
+          login(1, "alice", "hers");
+          assertThat(post(1, "kv/put", root, "{'key':'aw==','value':'dmFsdWU='}"))
+              .contains("revision");
+        });
+    List<String> earlier = names(backups);
 
     run("openssl x509");
-    services.remove(0).stop();
-    start(0).get(); // the other members keep the old certificate
+    services.get(0).interrupt();
+    services.get(0).join();
+    start(0, "replaced"); // the other members keep the old certificate
 
     assertThat(Files.mismatch(folder.resolve("0/members.pem"), folder.resolve("1/members.pem")))
         .isNotNegative();
-    services.get(0).store().kv().put("/flags/dry-run", "true");
-    assertThat(services.get(1).store().kv().get("/flags/dry-run").utf8()).isEqualTo("true");
+    eventually(
+        () -> {
+          assertHasDataAndUsers(password);
+          assertThat(post(0, "cluster/member/list", login(0, "root", password), "{}"))
+              .contains("node-a", "node-b", "node-c")
+              .doesNotContain("isLearner");
+          // One backup may have begun before the writes.
+          assertThat(names(backups).stream().filter(name -> !earlier.contains(name)))
+              .hasSizeGreaterThan(1);
+        });
+
+    stop();
+    for (int member = 0; member < 3; member++) {
+      start(member, "restored");
+    }
+
+    eventually(() -> assertHasDataAndUsers(password));
   }
 
-  private Future<?> start(int member) throws IOException {
+  private void assertHasDataAndUsers(String password) throws IOException {
+    assertThat(get(6, "/readyz")).contains("ok");
+    assertThat(post(0, "kv/range", login(0, "root", password), "{'key':'aw=='}"))
+        .contains("dmFsdWU=");
+    assertThat(post(0, "kv/range", "", "{'key':'aw=='}")).contains("user name is empty");
+    login(0, "alice", "hers");
+  }
+
+  /** Runs the page's program until it is interrupted. A new {@code disk} is an empty directory. */
+  private void start(int member, String disk) throws IOException {
     Path home = Files.createDirectories(folder.resolve("" + member));
-    for (String name : List.of("members.pem", "members.key")) {
+    for (String name : List.of("members.pem", "members.key", "root.password")) {
       Files.write(home.resolve(name), Files.readAllBytes(folder.resolve(name)));
     }
     String settings =
         block("replistore.cluster")
+            .replace("=/backup", "=" + folder.resolve("backups"))
             .replace("/etc/orders", home.toString())
-            .replace("/data/orders", home + "/data");
+            .replace("/data/orders", home + "/" + disk)
+            .replace("127.0.0.1:2379\n", address(3 + member) + "\n")
+            .replace("0.0.0.0:2381", address(6 + member));
     for (int i = 0; i < 3; i++) {
       settings = settings.replaceFirst("127.0.0.1:7400\\b", address(i));
     }
+    settings += "replistore.backup.every=2s\nreplistore.member=node-" + "abc".charAt(member);
     Path file = Files.writeString(home.resolve("orders.properties"), settings);
-    Map<String, String> environment = Map.of("REPLISTORE_MEMBER", "node-" + "abc".charAt(member));
-    RaftStoreConfig config = RaftStoreConfig.builder().settings(file, environment).build();
-    return threads.submit(
-        () ->
-            services.put(
-                member,
-                PlainService.start(
-                    config, folder.resolve("backups"), address(3 + member), address(6 + member))));
+    Thread service =
+        new Thread(
+            () -> {
+              try {
+                PlainService.main(new String[] {file.toString()});
+              } catch (InterruptedException e) {
+                // The test has stopped the member.
+              }
+            });
+    services.put(member, service);
+    service.start();
+  }
+
+  private static void eventually(ThrowingRunnable assertion) {
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .pollInterval(Duration.ofMillis(500))
+        .ignoreExceptions()
+        .untilAsserted(assertion);
+  }
+
+  private static List<String> names(Path backups) throws IOException {
+    return new BackupFolder(backups).list();
+  }
+
+  private String login(int member, String user, String password) throws IOException {
+    String body = "{'name':'%s','password':'%s'}".formatted(user, password);
+    String response = post(member, "auth/authenticate", "", body);
+    assertThat(response).contains("\"token\"");
+    return response.replaceAll("(?s).*\"token\":\\s*\"([^\"]+)\".*", "$1");
+  }
+
+  private String post(int member, String call, String token, String json) throws IOException {
+    URI uri = URI.create("http://" + address(3 + member) + "/v3/" + call);
+    HttpURLConnection http = (HttpURLConnection) uri.toURL().openConnection();
+    http.setDoOutput(true);
+    http.setRequestProperty("Content-Type", "application/json");
+    if (!token.isEmpty()) {
+      http.setRequestProperty("Authorization", token);
+    }
+    http.getOutputStream().write(json.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
+    try (InputStream body =
+        http.getResponseCode() < 400 ? http.getInputStream() : http.getErrorStream()) {
+      return new String(body.readAllBytes(), StandardCharsets.UTF_8);
+    }
   }
 
   private String address(int index) {

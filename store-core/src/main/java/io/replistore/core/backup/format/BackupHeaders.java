@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /** Builds the headers of new backups. */
 public final class BackupHeaders {
-  private static final String RELEASE =
+  public static final String RELEASE =
       Optional.ofNullable(BackupHeaders.class.getPackage().getImplementationVersion())
           .orElse("unreleased");
 

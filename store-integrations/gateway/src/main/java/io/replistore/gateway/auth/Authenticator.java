@@ -7,6 +7,7 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.error.UnavailableException;
 import io.replistore.api.view.ViewListener;
 import io.replistore.api.view.ViewSnapshot;
 import io.replistore.api.view.ViewUpdate;
@@ -56,6 +57,8 @@ public final class Authenticator implements AutoCloseable {
 
   /** Why the users are currently not being watched. */
   private volatile @Nullable StoreException failure;
+
+  private volatile boolean awaitsRoot;
 
   /**
    * Watches the users in {@code store}.
@@ -159,6 +162,25 @@ public final class Authenticator implements AutoCloseable {
     }
   }
 
+  /** Closes the gap between opening the port and {@link #enableWithRoot}, which needs a quorum. */
+  public void rejectUntilEnabled() {
+    awaitsRoot = true;
+  }
+
+  /** Enables authentication with this password for root. Changes nothing if it is enabled. */
+  public CompletableFuture<?> enableWithRoot(String password) {
+    return users
+        .fresh()
+        .thenCompose(
+            now ->
+                now.isOn()
+                    ? CompletableFuture.completedFuture(null)
+                    : passwords
+                        .hash(password)
+                        .thenCompose(hash -> users.change(UserChanges.enableWithRoot(hash))))
+        .thenRun(() -> awaitsRoot = false);
+  }
+
   public UserStore users() {
     return users;
   }
@@ -215,6 +237,10 @@ public final class Authenticator implements AutoCloseable {
       throw ended.copy(); // many clients may call this concurrently
     }
     if (!now.isOn()) {
+      if (awaitsRoot) {
+        throw new UnavailableException(
+            "the gateway serves no client until a quorum has enabled authentication");
+      }
       return Access.UNLIMITED;
     }
     return token

@@ -35,6 +35,22 @@ public final class UserChanges {
     };
   }
 
+  /** Gives root its role and the hashed {@code password}, and enables authentication, if off. */
+  static Edit enableWithRoot(String password) {
+    Bytes secret = newSecret();
+    return users -> {
+      if (users.isOn()) {
+        return new Change(users.state(), List.of());
+      }
+      long revision = users.revision() + 1;
+      TreeSet<String> roles = new TreeSet<>(List.of(Role.ROOT));
+      users.user(User.ROOT).ifPresent(root -> roles.addAll(root.roles()));
+      return new Change(
+          new AuthState(true, revision, secret),
+          List.of(put(User.ROOT, new User(Optional.of(password), revision, roles))));
+    };
+  }
+
   /** Creates the secret for tokens if there is none, as after a restore of an etcd snapshot. */
   static Edit addSecret() {
     Bytes secret = newSecret();

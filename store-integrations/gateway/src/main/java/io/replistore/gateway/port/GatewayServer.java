@@ -4,6 +4,7 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.error.AddressInUseException;
 import io.replistore.gateway.GatewayConfig;
 import io.replistore.gateway.GatewayLimits;
+import io.replistore.gateway.auth.Authenticator;
 import io.replistore.gateway.console.ClusterOverview;
 import io.replistore.gateway.console.RequestMetrics;
 import io.replistore.gateway.http.AdminPages;
@@ -58,11 +59,15 @@ public final class GatewayServer implements AutoCloseable {
       ReplicatedStore store,
       GatewayConfig config,
       List<ListenEndpoint> listeners,
-      OriginCheck originCheck)
+      OriginCheck originCheck,
+      boolean awaitsRoot)
       throws IOException {
     this.config = config;
     this.core = new GatewayCore(store, config, this::clientUrls);
     try {
+      if (awaitsRoot) {
+        authenticator().rejectUntilEnabled();
+      }
       this.server = build(store, listeners, originCheck);
       server.start();
       core.own(server::shutdownNow);
@@ -132,6 +137,11 @@ public final class GatewayServer implements AutoCloseable {
   }
 
   public static GatewayServer open(ReplicatedStore store, GatewayConfig config) {
+    return open(store, config, false);
+  }
+
+  /** With {@code awaitsRoot}, no client has access until authentication has been enabled. */
+  static GatewayServer open(ReplicatedStore store, GatewayConfig config, boolean awaitsRoot) {
     // Validate the configuration before anything is opened.
     List<ListenEndpoint> listeners = ListenAddresses.of(config);
     OriginCheck originCheck =
@@ -139,7 +149,7 @@ public final class GatewayServer implements AutoCloseable {
     config.tls().ifPresent(tls -> Objects.requireNonNull(tls.contexts().get(), "context"));
 
     try {
-      return new GatewayServer(store, config, listeners, originCheck);
+      return new GatewayServer(store, config, listeners, originCheck, awaitsRoot);
     } catch (IOException e) {
       throw new AddressInUseException(String.join(", ", config.addresses()));
     }
@@ -190,6 +200,10 @@ public final class GatewayServer implements AutoCloseable {
             new AdminAccess(core.limiter, core.threads.blocking()),
             config.hasConsoleOperations(),
             config.hasConsoleConfigChanges()));
+  }
+
+  Authenticator authenticator() {
+    return core.context.authenticator();
   }
 
   public List<InetSocketAddress> addresses() {

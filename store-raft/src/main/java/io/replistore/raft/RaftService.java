@@ -1,0 +1,161 @@
+package io.replistore.raft;
+
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.error.InvalidArgumentException;
+import io.replistore.api.error.InvalidConfigException;
+import io.replistore.api.error.StoreClosedException;
+import io.replistore.api.error.UnavailableException;
+import io.replistore.core.BackupFolder;
+import io.replistore.core.backup.format.BackupHeaders;
+import io.replistore.core.settings.Settings;
+import io.replistore.core.settings.SettingsReader;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A member with its scheduled backups and its gateway, all from one properties file.
+ *
+ * <pre>{@code
+ * try (RaftService service = RaftService.open(Path.of("orders.properties"), System.getenv())) {
+ *   service.store().kv().put("/config/rate", "100");
+ * }
+ * }</pre>
+ *
+ * @since 0.7.0
+ */
+public final class RaftService implements AutoCloseable {
+  private static final Logger log = LoggerFactory.getLogger(RaftService.class);
+
+  private static final Duration READY_TIMEOUT = Duration.ofDays(1);
+
+  private final ReplicatedStore store;
+
+  /** Closed before the store, the last added first. Guarded by itself. */
+  private final Deque<AutoCloseable> parts = new ArrayDeque<>();
+
+  /** Guarded by {@link #parts}. */
+  private boolean isClosed;
+
+  private RaftService(ReplicatedStore store) {
+    this.store = store;
+  }
+
+  /**
+   * Opens a member as {@link RaftStoreConfig.Builder#settings(Path, Map...)} configures it, and
+   * also reads {@code replistore.backup.*} and {@code replistore.gateway.*}. The gateway needs
+   * {@code store-gateway} on the class path.
+   *
+   * <p>Blocks until the member is ready, which needs a quorum; the gateway's probes respond
+   * meanwhile. If this throws, everything is closed again. It also throws the exceptions of {@link
+   * RaftStore#open}.
+   *
+   * @param overrides further sources, such as {@code System.getenv()}; the last value wins
+   * @throws InvalidConfigException if a property is unknown or invalid, a file cannot be read, or
+   *     an address of the gateway is in use
+   * @throws UnavailableException if the thread is interrupted, or the member is not ready after a
+   *     day
+   */
+  public static RaftService open(Path file, Map<?, ?>... overrides) {
+    Settings settings = SettingsReader.readService(Objects.requireNonNull(file, "file"), overrides);
+    RaftStoreConfig config = RaftStoreConfig.builder().apply(settings).build();
+    if (settings.hasAny("backup.every")) {
+      settings.required("backup.directory", Path.class, "backup.every");
+    }
+    Optional<ServiceGateway> gateway = ServiceGateway.of(settings);
+    RaftService service = new RaftService(RaftStore.open(config));
+    try {
+      service.start(config, settings, gateway);
+      return service;
+    } catch (RuntimeException | Error e) {
+      service.close();
+      throw e;
+    }
+  }
+
+  private void start(RaftStoreConfig config, Settings settings, Optional<ServiceGateway> wanted) {
+    Optional<ServiceGateway.Running> gateway = wanted.map(one -> one.open(store));
+    gateway.ifPresent(this::closeFirst);
+    Optional<Path> backups = settings.get("backup.directory", Path.class);
+    backups.ifPresent(folder -> scheduleBackups(folder, settings));
+    log.info(
+        "service started version={} store={} member={} directory={} listen={}:{} tls={} backups={} {}",
+        BackupHeaders.RELEASE,
+        config.clusterName(),
+        config.self(),
+        config.dataDirectory().toAbsolutePath(),
+        config.bindHost(),
+        config.bindPort(),
+        config.tls().isPresent() ? "on" : "off",
+        backups.map(folder -> folder.toAbsolutePath().toString()).orElse("off"),
+        gateway.map(ServiceGateway.Running::describe).orElse("gateway=off"));
+    do {
+      store.cluster().awaitReady(READY_TIMEOUT);
+    } while (!gateway.map(ServiceGateway.Running::tryEnableAuthentication).orElse(true));
+  }
+
+  private void scheduleBackups(Path folder, Settings settings) {
+    Optional<Duration> every = settings.get("backup.every", Duration.class);
+    try {
+      store
+          .maintenance()
+          .scheduleBackups(new BackupFolder(folder), o -> every.map(o::every).orElse(o));
+    } catch (InvalidArgumentException | InvalidConfigException e) {
+      String name = "replistore.backup.every";
+      throw new InvalidConfigException(
+          name, settings.texts().getOrDefault(name, ""), "is invalid (" + e.getMessage() + ")");
+    }
+  }
+
+  /** The member's store. Closing the service closes it. */
+  public ReplicatedStore store() {
+    return store;
+  }
+
+  /**
+   * Makes {@link #close} close {@code part} while the store still works, so that a job or a worker
+   * can finish its current run. Parts are closed in reverse order.
+   *
+   * @throws StoreClosedException if the service is closed
+   */
+  public void closeFirst(AutoCloseable part) {
+    synchronized (parts) {
+      if (isClosed) {
+        throw new StoreClosedException();
+      }
+      parts.push(Objects.requireNonNull(part, "part"));
+    }
+  }
+
+  /** Closes the parts given to {@link #closeFirst}, the gateway, and then the store. Idempotent. */
+  @Override
+  public void close() {
+    synchronized (parts) {
+      isClosed = true;
+      try {
+        while (!parts.isEmpty()) {
+          closeOrLog(parts.pop());
+        }
+      } finally {
+        store.close();
+      }
+    }
+  }
+
+  private static void closeOrLog(AutoCloseable part) {
+    try {
+      part.close();
+    } catch (Exception e) {
+      if (e instanceof InterruptedException) {
+        Thread.currentThread().interrupt();
+      }
+      log.warn("cannot close a part of the service", e);
+    }
+  }
+}

@@ -1,0 +1,137 @@
+package io.replistore.raft;
+
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.error.InvalidConfigException;
+import io.replistore.core.settings.Settings;
+import io.replistore.core.settings.Typos;
+import java.io.IOException;
+import java.lang.reflect.Constructor;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+
+/**
+ * The gateway of a {@link RaftService}. Opened by reflection, because neither module depends on the
+ * other.
+ */
+final class ServiceGateway {
+  private static final String SECTION = "replistore.gateway.";
+  private static final String CLASS = "io.replistore.gateway.port.ConfiguredGateway";
+  private static final String PASSWORD_FILE = "gateway.root-password-file";
+  private static final int PASSWORD_BYTES_MAX = 4096;
+
+  private final Settings settings;
+  private final Optional<Supplier<SSLContext>> tls;
+  private final Optional<String> rootPassword;
+  private final Constructor<?> constructor;
+
+  private ServiceGateway(Settings settings) {
+    this.settings = settings;
+    this.tls = tls(settings);
+    this.rootPassword = settings.get(PASSWORD_FILE, Path.class).map(ServiceGateway::password);
+    try {
+      constructor =
+          Class.forName(CLASS)
+              .getConstructor(ReplicatedStore.class, Map.class, Optional.class, Optional.class);
+    } catch (ReflectiveOperationException e) {
+      throw new InvalidConfigException(
+          SECTION + "*",
+          "set",
+          "needs io.replistore:store-gateway on the class path, in the version of store-raft");
+    }
+  }
+
+  /** Validates the properties without opening anything. Empty if they enable no gateway. */
+  static Optional<ServiceGateway> of(Settings settings) {
+    Optional<Boolean> explicit = settings.get("gateway.enabled", Boolean.class);
+    boolean isImplied =
+        settings.hasAny("gateway.listen")
+            || Stream.of("console", "console-operations", "console-config-changes")
+                .anyMatch(name -> settings.get("gateway." + name, Boolean.class).orElse(false));
+    if (explicit.orElse(isImplied)) {
+      return Optional.of(new ServiceGateway(settings));
+    }
+    for (String name : new String[] {"gateway.listen-for-metrics", PASSWORD_FILE}) {
+      if (explicit.isEmpty() && settings.hasAny(name)) {
+        settings.required("gateway.listen", String.class, name);
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static Optional<Supplier<SSLContext>> tls(Settings settings) {
+    String files = "gateway.tls.";
+    if (!settings.hasAny(files + "certificate", files + "private-key", files + "trusted-ca")) {
+      return Optional.empty();
+    }
+    TlsConfig config =
+        TlsConfig.pemFiles(
+            settings.required(files + "certificate", Path.class, files + "*"),
+            settings.required(files + "private-key", Path.class, files + "*"),
+            settings.required(files + "trusted-ca", Path.class, files + "*"));
+    return Optional.of(config::sslContext);
+  }
+
+  /** Errors omit the path, which may be the password itself. */
+  private static String password(Path file) {
+    String found;
+    try {
+      String text = Files.size(file) > PASSWORD_BYTES_MAX ? "" : Files.readString(file);
+      String password = text.replaceFirst("^\uFEFF", "").replaceFirst("[\r\n]+\\z", "");
+      if (password.lines().count() == 1 && !password.isBlank()) {
+        return password;
+      }
+      found = "it is empty, too large, or has several lines";
+    } catch (IOException e) {
+      found = e.getClass().getSimpleName();
+    }
+    throw new InvalidConfigException(
+        "replistore." + PASSWORD_FILE,
+        Typos.HIDDEN,
+        "must be the path of a readable file with one line of up to %s bytes of UTF-8 (%s)"
+            .formatted(PASSWORD_BYTES_MAX, found));
+  }
+
+  Running open(ReplicatedStore store) {
+    try {
+      return new Running(constructor.newInstance(store, settings.values(), tls, rootPassword));
+    } catch (ReflectiveOperationException e) {
+      throw e.getCause() instanceof InvalidConfigException invalid
+          ? settings.translate(invalid, SECTION)
+          : unwrapped(e);
+    }
+  }
+
+  private static RuntimeException unwrapped(ReflectiveOperationException e) {
+    return e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e);
+  }
+
+  /** Calls the methods of the same names on an open {@code ConfiguredGateway}. */
+  record Running(Object gateway) implements AutoCloseable {
+    String describe() {
+      return (String) call("describe");
+    }
+
+    boolean tryEnableAuthentication() {
+      return (Boolean) call("tryEnableAuthentication");
+    }
+
+    @Override
+    public void close() {
+      call("close");
+    }
+
+    private Object call(String method) {
+      try {
+        return Objects.requireNonNullElse(gateway.getClass().getMethod(method).invoke(gateway), "");
+      } catch (ReflectiveOperationException e) {
+        throw unwrapped(e);
+      }
+    }
+  }
+}
