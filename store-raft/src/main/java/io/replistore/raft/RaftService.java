@@ -7,6 +7,7 @@ import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.core.BackupFolder;
 import io.replistore.core.backup.format.BackupHeaders;
+import io.replistore.core.settings.OpenGateway;
 import io.replistore.core.settings.Settings;
 import io.replistore.core.settings.SettingsReader;
 import java.nio.file.Path;
@@ -80,7 +81,7 @@ public final class RaftService implements AutoCloseable {
   }
 
   private void start(RaftStoreConfig config, Settings settings, Optional<ServiceGateway> wanted) {
-    Optional<ServiceGateway.Running> gateway = wanted.map(one -> one.open(store));
+    Optional<OpenGateway> gateway = wanted.map(one -> one.open(store));
     gateway.ifPresent(this::closeFirst);
     Optional<Path> backups = settings.get("backup.directory", Path.class);
     backups.ifPresent(folder -> scheduleBackups(folder, settings));
@@ -94,10 +95,10 @@ public final class RaftService implements AutoCloseable {
         config.bindPort(),
         config.tls().isPresent() ? "on" : "off",
         backups.map(folder -> folder.toAbsolutePath().toString()).orElse("off"),
-        gateway.map(ServiceGateway.Running::describe).orElse("gateway=off"));
+        gateway.map(OpenGateway::describe).orElse("gateway=off"));
     do {
       store.cluster().awaitReady(READY_TIMEOUT);
-    } while (!gateway.map(ServiceGateway.Running::tryEnableAuthentication).orElse(true));
+    } while (!gateway.map(OpenGateway::tryEnableAuthentication).orElse(true));
   }
 
   private void scheduleBackups(Path folder, Settings settings) {

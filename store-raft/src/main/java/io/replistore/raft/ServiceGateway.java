@@ -2,6 +2,7 @@ package io.replistore.raft;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.error.InvalidConfigException;
+import io.replistore.core.settings.OpenGateway;
 import io.replistore.core.settings.Settings;
 import io.replistore.core.settings.Typos;
 import java.io.IOException;
@@ -9,7 +10,6 @@ import java.lang.reflect.Constructor;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -97,41 +97,14 @@ final class ServiceGateway {
             .formatted(PASSWORD_BYTES_MAX, found));
   }
 
-  Running open(ReplicatedStore store) {
+  OpenGateway open(ReplicatedStore store) {
     try {
-      return new Running(constructor.newInstance(store, settings.values(), tls, rootPassword));
+      return (OpenGateway) constructor.newInstance(store, settings.values(), tls, rootPassword);
     } catch (ReflectiveOperationException e) {
-      throw e.getCause() instanceof InvalidConfigException invalid
-          ? settings.translate(invalid, SECTION)
-          : unwrapped(e);
-    }
-  }
-
-  private static RuntimeException unwrapped(ReflectiveOperationException e) {
-    return e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e);
-  }
-
-  /** Calls the methods of the same names on an open {@code ConfiguredGateway}. */
-  record Running(Object gateway) implements AutoCloseable {
-    String describe() {
-      return (String) call("describe");
-    }
-
-    boolean tryEnableAuthentication() {
-      return (Boolean) call("tryEnableAuthentication");
-    }
-
-    @Override
-    public void close() {
-      call("close");
-    }
-
-    private Object call(String method) {
-      try {
-        return Objects.requireNonNullElse(gateway.getClass().getMethod(method).invoke(gateway), "");
-      } catch (ReflectiveOperationException e) {
-        throw unwrapped(e);
+      if (e.getCause() instanceof InvalidConfigException invalid) {
+        throw settings.translate(invalid, SECTION);
       }
+      throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e);
     }
   }
 }

@@ -6,6 +6,7 @@ import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.core.settings.OpenGateway;
 import io.replistore.gateway.GatewayConfig;
 import io.replistore.gateway.GatewayTls;
 import io.replistore.gateway.auth.Authenticator;
@@ -19,8 +20,8 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** The gateway of a {@code RaftService}, which calls the public members by reflection. */
-public final class ConfiguredGateway implements AutoCloseable {
+/** The gateway of a {@code RaftService}, which calls the constructor by reflection. */
+public final class ConfiguredGateway implements OpenGateway {
   private static final String SECTION = "replistore.gateway.";
 
   /** How long the start's log line waits for the users, which needs a quorum. */
@@ -77,7 +78,7 @@ public final class ConfiguredGateway implements AutoCloseable {
     }
   }
 
-  /** The gateway's fields in the log line of the start. */
+  @Override
   public String describe() {
     return "gateway=%s gatewayTls=%s metrics=%s authentication=%s"
         .formatted(
@@ -100,7 +101,7 @@ public final class ConfiguredGateway implements AutoCloseable {
     }
   }
 
-  /** Does nothing without a root password. Returns false if an outage requires another attempt. */
+  @Override
   public boolean tryEnableAuthentication() {
     Authenticator authenticator = server.authenticator();
     try {
