@@ -1,6 +1,7 @@
 package io.replistore.raft;
 
 import io.replistore.api.error.InvalidConfigException;
+import io.replistore.api.internal.MessageText;
 import io.replistore.core.members.MemberTable;
 import io.replistore.core.memory.MemoryBudget;
 import io.replistore.raft.internal.common.context.CommonOptions;
@@ -83,7 +84,7 @@ final class ConfigChecks {
 
   static <T> T require(String option, @Nullable T value) {
     if (value == null) {
-      throw new InvalidConfigException(option, "nothing", "must be given");
+      throw new InvalidConfigException(option, MessageText.NOTHING, "must be given");
     }
     return value;
   }

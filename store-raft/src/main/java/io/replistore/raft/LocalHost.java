@@ -1,6 +1,7 @@
 package io.replistore.raft;
 
 import io.replistore.api.error.InvalidConfigException;
+import io.replistore.api.internal.MessageText;
 import io.replistore.core.util.LocalAddresses;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -53,7 +54,9 @@ final class LocalHost {
       return InetAddress.getLocalHost();
     } catch (UnknownHostException e) {
       throw new InvalidConfigException(
-          "self", "nothing", "must be given, as the name of this machine cannot be resolved");
+          "self",
+          MessageText.NOTHING,
+          "must be given, as the name of this machine cannot be resolved");
     }
   }
 }

@@ -14,6 +14,7 @@ import io.replistore.core.settings.StoreKind;
 import io.replistore.core.util.HostPort;
 import io.replistore.raft.internal.MemberOptions;
 import io.replistore.raft.internal.common.identity.RecoveryPoint;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -1135,6 +1136,11 @@ public final class RaftStoreConfig {
       }
       RaftStoreConfig config = settings.translating(this::validated);
       settings.requireOthers(voters.orElse(1), config.peers().size());
+      if (config.peers().size() == 1
+          && !neverBootstraps
+          && !Files.exists(config.dataDirectory().resolve("IDENTITY"))) {
+        settings.requireOthersRead();
+      }
       return config;
     }
 

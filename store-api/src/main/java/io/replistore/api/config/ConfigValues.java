@@ -3,6 +3,7 @@ package io.replistore.api.config;
 import io.replistore.api.Bytes;
 import io.replistore.api.codec.Codec;
 import io.replistore.api.error.InvalidArgumentException;
+import io.replistore.api.internal.TypedText;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;

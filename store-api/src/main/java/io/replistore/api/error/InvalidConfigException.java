@@ -1,5 +1,6 @@
 package io.replistore.api.error;
 
+import io.replistore.api.internal.KeyText;
 import io.replistore.api.internal.MessageText;
 import java.time.Duration;
 
@@ -29,9 +30,9 @@ public final class InvalidConfigException extends RequestException {
   }
 
   private InvalidConfigException(String option, String value, String shown, String reason) {
-    super(option + " " + reason + ": " + shown);
+    super(option + " " + reason + ": " + KeyText.hide(String.valueOf(shown)));
     this.option = option;
-    this.value = value;
+    this.value = KeyText.isIn(String.valueOf(value)) ? KeyText.hide(value) : value;
     this.reason = reason;
   }
 
@@ -40,7 +41,7 @@ public final class InvalidConfigException extends RequestException {
     return option;
   }
 
-  /** Returns the value that was given. */
+  /** Returns the value that was given, or a mask if it may be a secret. */
   public String value() {
     return value;
   }

@@ -10,6 +10,9 @@ import java.time.Duration;
  * @since 0.5.0
  */
 public final class MessageText {
+  /** The value in the error about an option that has none. */
+  public static final String NOTHING = "nothing";
+
   private static final int CHARS_MAX = 300;
 
   private MessageText() {}

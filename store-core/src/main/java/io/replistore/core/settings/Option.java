@@ -1,10 +1,12 @@
 package io.replistore.core.settings;
 
+import io.replistore.api.StoreLimits;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /**
@@ -19,6 +21,7 @@ import java.util.stream.Stream;
  * @param errorNames the options that the library's errors name if this property is invalid
  * @param isLenient whether the starter continues if it is set on a client, or misspelt or invalid
  *     in an environment variable
+ * @param conversion makes the setter's argument from the value and the builder's limits
  */
 public record Option(
     String property,
@@ -27,7 +30,8 @@ public record Option(
     Format format,
     boolean isDirect,
     List<String> errorNames,
-    boolean isLenient) {
+    boolean isLenient,
+    BiFunction<Object, StoreLimits, Object> conversion) {
 
   static Option option(String property, String setter, Format format, StoreKind... modes) {
     return new Option(
@@ -37,7 +41,11 @@ public record Option(
         format,
         format != Format.SPRING,
         List.of(setter),
-        false);
+        false,
+        (value, limits) ->
+            value instanceof List<?> items
+                ? items.stream().map(String::valueOf).toArray(String[]::new)
+                : value);
   }
 
   static Option ofStarter(String property, StoreKind... modes) {
@@ -46,16 +54,21 @@ public record Option(
 
   /** For a setter that the builder's module calls, with its own types or several values. */
   Option indirect() {
-    return new Option(property, setter, modes, format, false, errorNames, isLenient);
+    return new Option(property, setter, modes, format, false, errorNames, isLenient, conversion);
   }
 
   Option reportedAs(String... names) {
-    return new Option(property, setter, modes, format, isDirect, List.of(names), isLenient);
+    return new Option(
+        property, setter, modes, format, isDirect, List.of(names), isLenient, conversion);
   }
 
   /** For a name that released versions ignore in the environment, so applications may use it. */
   Option lenient() {
-    return new Option(property, setter, modes, format, isDirect, errorNames, true);
+    return new Option(property, setter, modes, format, isDirect, errorNames, true, conversion);
+  }
+
+  Option converted(BiFunction<Object, StoreLimits, Object> other) {
+    return new Option(property, setter, modes, format, isDirect, errorNames, isLenient, other);
   }
 
   public boolean covers(String name) {

@@ -15,13 +15,20 @@ import static io.replistore.core.settings.StoreKind.CLIENT;
 import static io.replistore.core.settings.StoreKind.MEMORY;
 import static io.replistore.core.settings.StoreKind.RAFT;
 
+import io.replistore.api.internal.Names;
+import io.replistore.api.maintenance.AutoCompaction;
+import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Which builder method each property sets, and in which modes. */
 public final class Options {
   static final String PREFIX = "replistore.";
   public static final String PASSWORD = PREFIX + "client.password";
+
+  /** The lists of {@code name=host:port}, which may also be written as maps. */
+  public static final Set<String> MEMBER_LISTS = Set.of(PREFIX + "peers", PREFIX + "join");
 
   /** The option in the error about an invalid name, wherever that was given. */
   static final String MEMBER_NAME = "member name";
@@ -47,7 +54,11 @@ public final class Options {
           option("corruption-check-interval", "corruptionCheckInterval", DURATION, RAFT),
           option("self-repair", "selfRepair", FLAG, RAFT),
           option("restore-from", "restoreFrom", PATH, RAFT).indirect(),
-          option("finalize-upgrade-after", "finalizeUpgradeAfter", TEXT, RAFT),
+          option("finalize-upgrade-after", "finalizeUpgradeAfter", TEXT, RAFT)
+              .converted(
+                  (text, limits) ->
+                      ValueFormats.durationOrNever(
+                          PREFIX + "finalize-upgrade-after", (String) text)),
           option("plaintext-allowed", "allowPlaintextOutsideLoopback", FLAG, RAFT),
           option("tls.certificate", "tls", PATH, RAFT).indirect(),
           option("tls.private-key", "tls", PATH, RAFT).indirect(),
@@ -86,8 +97,14 @@ public final class Options {
           option("session-ttl", "sessionTtl", DURATION, RAFT, CLIENT, MEMORY),
           option("session-safety-margin", "sessionSafetyMargin", DURATION, RAFT, CLIENT, MEMORY),
           option("memory-bytes", "memoryBytes", SIZE, RAFT, CLIENT, MEMORY),
-          option("quota", "limits", SIZE, RAFT, CLIENT, MEMORY),
-          option("history", "autoCompaction", DURATION, RAFT, MEMORY),
+          option("quota", "limits", SIZE, RAFT, CLIENT, MEMORY)
+              .converted((bytes, limits) -> limits.toBuilder().quotaBytes((Long) bytes).build()),
+          option("history", "autoCompaction", DURATION, RAFT, MEMORY)
+              .converted(
+                  (time, limits) ->
+                      time.equals(Duration.ZERO)
+                          ? AutoCompaction.off()
+                          : AutoCompaction.keepFor((Duration) time)),
 
           // The starter itself
           ofStarter("cluster", CLIENT, MEMORY),
@@ -119,6 +136,15 @@ public final class Options {
   public static boolean applies(String property, StoreKind mode) {
     return of(mode)
         .anyMatch(option -> option.covers(property) || option.names().anyMatch(property::equals));
+  }
+
+  /** Whether {@code name}, in any spelling, is a property of that format. */
+  static boolean has(String name, Format format) {
+    String letters = Names.letters(name);
+    return TABLE.stream()
+        .filter(option -> option.format() == format)
+        .flatMap(Option::names)
+        .anyMatch(property -> Names.letters(property).equals(letters));
   }
 
   public static boolean isLenient(String property) {

@@ -2,9 +2,8 @@ package io.replistore.core.settings;
 
 import io.replistore.api.StoreLimits;
 import io.replistore.api.error.InvalidConfigException;
-import io.replistore.api.maintenance.AutoCompaction;
+import io.replistore.api.internal.MessageText;
 import io.replistore.core.tls.Plaintext;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,8 +15,17 @@ import java.util.stream.Stream;
  *
  * @param values each in the type of its {@link Format}
  * @param texts what the user wrote, even if it is empty, without secrets
+ * @param unread for a property, the line of the file that was meant to set it, and the remedy
  */
-public record Settings(StoreKind mode, Map<String, Object> values, Map<String, String> texts) {
+public record Settings(
+    StoreKind mode,
+    Map<String, Object> values,
+    Map<String, String> texts,
+    Map<String, String> unread) {
+  public Settings(StoreKind mode, Map<String, Object> values, Map<String, String> texts) {
+    this(mode, values, texts, Map.of());
+  }
+
   /** The value of the property {@code replistore.<name>}. */
   public <T> Optional<T> get(String name, Class<T> type) {
     return Optional.ofNullable(values.get(Options.PREFIX + name)).map(type::cast);
@@ -44,26 +52,24 @@ public record Settings(StoreKind mode, Map<String, Object> values, Map<String, S
     for (Option option : Options.of(mode).filter(Option::isDirect).toList()) {
       Object value = values.get(option.property());
       if (value != null) {
-        result = option.apply(result, argument(option, value, limits));
+        result = option.apply(result, option.conversion().apply(value, limits));
       }
     }
     return type.cast(result);
   }
 
-  private static Object argument(Option option, Object value, StoreLimits limits) {
-    if (value instanceof List<?> items) {
-      return items.stream().map(String::valueOf).toArray(String[]::new);
+  /** For a member without data that would bootstrap alone, although its file names others. */
+  public void requireOthersRead() {
+    for (String name : List.of("peers", "join", "discover")) {
+      String property = Options.PREFIX + name;
+      if (unread.containsKey(property)) {
+        throw new InvalidConfigException(
+            property,
+            texts.getOrDefault(property, ""),
+            "would let this member bootstrap a cluster of its own, because "
+                + unread.get(property));
+      }
     }
-    return switch (option.setter()) {
-      case "limits" -> limits.toBuilder().quotaBytes((Long) value).build();
-      case "finalizeUpgradeAfter" ->
-          ValueFormats.durationOrNever(option.property(), (String) value);
-      case "autoCompaction" ->
-          value.equals(Duration.ZERO)
-              ? AutoCompaction.off()
-              : AutoCompaction.keepFor((Duration) value);
-      default -> value;
-    };
   }
 
   /** With a variable that was not filled in, each instance would bootstrap its own cluster. */
@@ -86,7 +92,7 @@ public record Settings(StoreKind mode, Map<String, Object> values, Map<String, S
     try {
       return step.get();
     } catch (InvalidConfigException e) {
-      boolean isMissing = e.value().equals("nothing") || e.value().equals("[]");
+      boolean isMissing = e.value().equals(MessageText.NOTHING) || e.value().equals("[]");
       throw Options.of(mode)
           .filter(option -> isMissing && option.setter().equals(e.option()))
           .findFirst()
@@ -134,12 +140,15 @@ public record Settings(StoreKind mode, Map<String, Object> values, Map<String, S
   }
 
   /** Has no cause: Spring reports the root cause, which would name the option again. */
-  private static InvalidConfigException restated(
+  private InvalidConfigException restated(
       InvalidConfigException failure, String property, String text, String reason) {
     boolean isPart = !text.equals(failure.value()) && text.contains(failure.value());
+    String hint = unread.containsKey(property) ? " (" + unread.get(property) + ")" : "";
     InvalidConfigException restated =
         new InvalidConfigException(
-            property, text, isPart ? "has \"" + failure.value() + "\", which " + reason : reason);
+            property,
+            text,
+            (isPart ? "has \"" + failure.value() + "\", which " + reason : reason) + hint);
     restated.setStackTrace(failure.getStackTrace());
     return restated;
   }

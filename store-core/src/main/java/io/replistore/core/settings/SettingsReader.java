@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -31,9 +32,19 @@ public final class SettingsReader {
       Pattern.compile(
           "[A-Z0-9_]+_(SERVICE_(HOST|PORT)|PORT_\\d+_(TCP|UDP|SCTP)|PORT=(tcp|udp|sctp)://).*");
 
+  /** An entry of a list that is written as a map. A number would be an index under Spring. */
+  private static final Pattern MEMBER =
+      Pattern.compile("(replistore\\.\\w+)\\.(?!\\d+$)([\\w.-]+)");
+
   private final StoreKind mode;
   private final Map<String, Format> known = new TreeMap<>();
   private final Map<String, String> texts = new TreeMap<>();
+  private final Map<String, Map<String, String>> members = new HashMap<>();
+
+  /** The line of each value that comes from the file. */
+  private final Map<String, String> places = new HashMap<>();
+
+  private final Map<String, String> unread = new TreeMap<>();
 
   private SettingsReader(StoreKind mode) {
     this.mode = mode;
@@ -56,41 +67,93 @@ public final class SettingsReader {
 
   private static Settings read(SettingsReader reader, @Nullable Path file, Map<?, ?>[] sources) {
     if (file != null) {
-      reader.add(SettingsFile.read(file), true);
+      reader.add(SettingsFile.read(file));
     }
     for (Map<?, ?> source : sources) {
-      reader.add(source, false);
+      reader.add(source, false, name -> "");
     }
     return reader.parse();
   }
 
-  private void add(Map<?, ?> source, boolean isFile) {
+  private void add(SettingsFile file) {
+    file.lines().unread().values().forEach(line -> log.warn("{}", line));
+    add(file.properties(), true, file.lines()::placeOf);
+    file.lines()
+        .unread()
+        .forEach(
+            (name, line) -> propertyOf(name).ifPresent(property -> unread.put(property, line)));
+  }
+
+  private Optional<String> propertyOf(String name) {
+    String letters = Names.letters(name);
+    return known.keySet().stream().filter(one -> Names.letters(one).equals(letters)).findFirst();
+  }
+
+  private void add(Map<?, ?> source, boolean isFile, UnaryOperator<String> placeOf) {
     Map<String, String> set = new HashMap<>();
     Map<String, String> unknown = new TreeMap<>();
-    ownEntries(source)
+    withMapsAsLists(ownEntries(source))
         .forEach(
             (name, text) -> {
-              String closest = Typos.closest(name, known.keySet());
-              if (Names.distance(name, closest) > 0) {
+              Optional<String> property = propertyOf(name);
+              if (property.isEmpty()) {
                 unknown.put(name, ValueFormats.unquote(text));
-              } else if (!set.computeIfAbsent(closest, unused -> text).equals(text)) {
-                throw new InvalidConfigException(
-                    name,
-                    Typos.shown(name, closest, text),
-                    "is also set in another spelling; set only one");
+              } else if (!set.computeIfAbsent(property.get(), unused -> text).equals(text)) {
+                throw at(placeOf.apply(name), inTwoSpellings(name));
               }
             });
     set.forEach(
         (name, text) -> {
-          boolean isEmpty =
-              (name.equals(Options.PASSWORD) ? text : ValueFormats.unquote(text)).isEmpty();
-          texts.merge(name, text, (earlier, later) -> isEmpty ? earlier : later);
+          if ((name.equals(Options.PASSWORD) ? text : ValueFormats.unquote(text)).isEmpty()) {
+            texts.putIfAbsent(name, text);
+          } else {
+            texts.put(name, text);
+            places.put(name, placeOf.apply(name));
+            unread.remove(name);
+          }
         });
     boolean isSystem = source.containsKey("java.version");
     unknown.forEach(
-        (name, text) ->
+        (name, text) -> {
+          try {
             onUnknown(
-                name, text, !isFile && (isSystem || name.startsWith("REPLISTORE_")), set.keySet()));
+                name, text, !isFile && (isSystem || name.startsWith("REPLISTORE_")), set.keySet());
+          } catch (InvalidConfigException e) {
+            throw at(placeOf.apply(name), e);
+          }
+        });
+  }
+
+  /** As under Spring, the entries of all sources are merged. */
+  private Map<String, String> withMapsAsLists(Map<String, String> entries) {
+    Map<String, String> result = new TreeMap<>();
+    entries.forEach(
+        (name, text) -> {
+          Matcher member = MEMBER.matcher(name);
+          String list = member.matches() ? member.group(1) : "";
+          if (!Options.MEMBER_LISTS.contains(list) || !known.containsKey(list) || text.isBlank()) {
+            result.put(name, text);
+          } else if (!entries.getOrDefault(list, "").isBlank()) {
+            throw inTwoSpellings(list);
+          } else {
+            Map<String, String> all = members.computeIfAbsent(list, unused -> new TreeMap<>());
+            all.put(member.group(2), member.group(2) + "=" + ValueFormats.unquote(text));
+            result.put(list, String.join(",", all.values()));
+          }
+        });
+    return result;
+  }
+
+  private static InvalidConfigException inTwoSpellings(String name) {
+    return new InvalidConfigException(
+        name, Typos.HIDDEN, "is also set in another spelling; set only one");
+  }
+
+  private static InvalidConfigException at(String place, InvalidConfigException failure) {
+    return place.isEmpty()
+        ? failure
+        : new InvalidConfigException(
+            failure.option(), failure.value(), place.strip() + " " + failure.reason());
   }
 
   private static Map<String, String> ownEntries(Map<?, ?> source) {
@@ -131,10 +194,8 @@ public final class SettingsReader {
     }
     String reason = row.map(this::whyUnread).orElseGet(() -> Typos.reason(name, closest));
     boolean isItem = row.filter(option -> known.containsKey(option.property())).isPresent();
-    if (!isShared || isItem || (!text.isEmpty() && Typos.isLikely(name, closest, set))) {
-      throw new InvalidConfigException(name, Typos.shown(name, closest, text), reason);
-    }
-    log.warn("ignoring {}, which {}", name, reason);
+    Typos.judge(
+        name, closest, reason, isShared && !isItem, !text.isEmpty() && !set.contains(closest));
   }
 
   /** Whether {@code name} is the option, an item of its list, or in its section. */
@@ -170,21 +231,35 @@ public final class SettingsReader {
     Map<String, String> shown = new TreeMap<>();
     texts.forEach(
         (name, written) -> {
+          String place = places.getOrDefault(name, "");
           boolean isSecret = name.equals(Options.PASSWORD);
-          String text = isSecret ? written : ValueFormats.unquote(written);
-          String safe = name.endsWith("endpoints") ? Typos.withoutCredentials(text) : text;
-          shown.put(name, isSecret ? Typos.HIDDEN : safe);
-          if (!isSecret) {
-            requireLiteral(name, safe);
-          }
-          if (!text.isEmpty()) {
-            values.put(name, known.getOrDefault(name, Format.TEXT).parse(name, text));
+          Format format = known.getOrDefault(name, Format.TEXT);
+          try {
+            String text = isSecret ? written : normalize(format, name, written, place);
+            shown.put(name, isSecret ? Typos.HIDDEN : withoutCredentials(name, text));
+            if (!text.isEmpty()) {
+              values.put(name, format.parse(name, text));
+            }
+          } catch (InvalidConfigException e) {
+            throw at(place, e);
           }
         });
-    return new Settings(mode, FormerProperties.rename(values, shown), shown);
+    return new Settings(mode, FormerProperties.rename(values, shown), shown, unread);
   }
 
-  /** Rejects the syntax of other formats, which would become part of a path or a name. */
+  private static String normalize(Format format, String name, String written, String place) {
+    String text = ValueFormats.unquote(written);
+    requireLiteral(name, withoutCredentials(name, text));
+    return format.normalize(name, text, place);
+  }
+
+  private static String withoutCredentials(String name, String text) {
+    return name.endsWith("endpoints") ? Typos.withoutCredentials(text) : text;
+  }
+
+  /**
+   * Rejects the syntax of other formats. The starter only warns, because its releases accept some.
+   */
   private static void requireLiteral(String name, String text) {
     if (text.contains("${") || text.contains("$(")) {
       throw new InvalidConfigException(
@@ -192,7 +267,7 @@ public final class SettingsReader {
           text,
           "has an unresolved placeholder; write the value, or set it in the environment");
     }
-    if (text.matches("(.*\\h)?[#;].*")) {
+    if (ValueFormats.hasComment(text)) {
       throw new InvalidConfigException(name, text, "has a comment; move that to its own line");
     }
     if (text.matches("[“”‘’„].*|\"[^\"]*|'[^']*")) {

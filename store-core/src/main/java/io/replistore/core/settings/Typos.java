@@ -1,13 +1,20 @@
 package io.replistore.core.settings;
 
+import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.internal.Names;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Describes an unknown property. */
+/** Judges an unknown property. Its value is never shown, because it may be a secret. */
 public final class Typos {
   public static final String HIDDEN = "******";
+
+  private static final Logger log = LoggerFactory.getLogger(Typos.class);
+
+  /** Longer than any property; limits the time that comparing a name takes. */
+  private static final int NAME_CHARS_MAX = 100;
 
   /** The largest edit distance at which a property is suggested. */
   private static final int SUGGESTION_DISTANCE = 3;
@@ -15,26 +22,31 @@ public final class Typos {
   private Typos() {}
 
   public static String closest(String name, Collection<String> known) {
+    String start = name.substring(0, Math.min(name.length(), NAME_CHARS_MAX));
     return known.stream()
-        .min(Comparator.comparingInt(one -> Names.distance(one, name)))
+        .min(Comparator.comparingInt(one -> Names.distance(one, start)))
         .orElseThrow();
   }
 
-  /** Whether a variable is a typo rather than another program's, given what else is {@code set}. */
-  public static boolean isLikely(String name, String closest, Set<String> set) {
-    return Names.distance(closest, name) <= 1 && !set.contains(closest);
+  /**
+   * Rejects an unknown name, or logs it if it may be another program's.
+   *
+   * @param isShared whether other programs read its source too, such as the environment
+   * @param mayBeTypo whether the name is rejected even there, if it is one letter from {@code
+   *     closest}
+   */
+  public static void judge(
+      String name, String closest, String reason, boolean isShared, boolean mayBeTypo) {
+    if (!isShared || (mayBeTypo && Names.distance(closest, name) <= 1)) {
+      throw new InvalidConfigException(name, HIDDEN, reason);
+    }
+    log.warn("ignoring {}, which {}", name, reason);
   }
 
   public static String reason(String name, String closest) {
     boolean isClose = Names.distance(closest, name) <= SUGGESTION_DISTANCE;
     return "is not a known property (%s)"
         .formatted(isClose ? "did you mean " + closest + "?" : "remove it");
-  }
-
-  /** The value for an error message; that of an unknown property may be a secret. */
-  public static String shown(String name, String closest, String value) {
-    boolean isSecret = Names.letters(name).matches(".*(password|secret|token|key).*");
-    return isSecret || closest.equals(Options.PASSWORD) ? HIDDEN : withoutCredentials(value);
   }
 
   /** {@code text} without the credentials of any URL in it. */

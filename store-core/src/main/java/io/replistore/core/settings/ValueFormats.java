@@ -1,6 +1,7 @@
 package io.replistore.core.settings;
 
 import io.replistore.api.error.InvalidConfigException;
+import io.replistore.api.internal.TypedText;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -21,6 +22,7 @@ public final class ValueFormats {
   private static final Logger log = LoggerFactory.getLogger(ValueFormats.class);
 
   private static final String BACKUP_EVERY = "replistore.backup.every";
+  private static final String CHECK_INTERVAL = "replistore.corruption-check-interval";
   private static final Duration BACKUP_EVERY_MIN = Duration.ofMillis(100);
 
   /** The smallest plausible number of milliseconds for a timeout. */
@@ -37,50 +39,40 @@ public final class ValueFormats {
           10_000L);
 
   private static final long BYTES_MIN = 10_000;
-  private static final Pattern NUMBER = Pattern.compile("\\+?[0-9]+");
+  private static final Pattern NUMBER = Pattern.compile("[+-]?[0-9]+");
   private static final Pattern SIZE =
       Pattern.compile("\\+?([0-9]+(?:\\.[0-9]+)?)(?:([KMGT])I?)?(B?)");
-  private static final Pattern DURATION = Pattern.compile("([+-]?[0-9]+)(ns|us|ms|[smhd]|)");
+  private static final Pattern BLANKS = Pattern.compile("^[\\h\\v]++|(?<![\\h\\v])[\\h\\v]++$");
   private static final Pattern QUOTED = Pattern.compile("\"[^\"]*\"|'[^']*'");
 
   private ValueFormats() {}
 
   /** {@code text} without the blanks, also no-break spaces, and the quotes around it. */
-  static String unquote(String text) {
-    String bare = text.replaceAll("^[\\h\\v]+|[\\h\\v]+$", "");
-    return QUOTED.matcher(bare).matches() ? bare.substring(1, bare.length() - 1).strip() : bare;
+  public static String unquote(String text) {
+    String bare = BLANKS.matcher(text).replaceAll("");
+    return isQuoted(bare) ? bare.substring(1, bare.length() - 1).strip() : bare;
   }
 
-  private static Duration parseDuration(String text) {
-    Matcher simple = DURATION.matcher(text.toLowerCase(Locale.ROOT));
-    if (!simple.matches()) {
-      return Duration.parse(text);
-    }
-    ChronoUnit unit =
-        switch (simple.group(2)) {
-          case "ns" -> ChronoUnit.NANOS;
-          case "us" -> ChronoUnit.MICROS;
-          case "s" -> ChronoUnit.SECONDS;
-          case "m" -> ChronoUnit.MINUTES;
-          case "h" -> ChronoUnit.HOURS;
-          case "d" -> ChronoUnit.DAYS;
-          default -> ChronoUnit.MILLIS;
-        };
-    return Duration.of(Long.parseLong(simple.group(1)), unit);
+  static boolean isQuoted(String text) {
+    return QUOTED.matcher(text).matches();
   }
 
-  public static Duration duration(String name, String text) {
+  static boolean hasComment(String text) {
+    return text.matches("(.*\\h)?[#;].*");
+  }
+
+  static Duration duration(String name, String text) {
     Duration value;
     try {
-      value = parseDuration(text);
-    } catch (NumberFormatException | ArithmeticException | DateTimeParseException e) {
+      value = TypedText.duration(NUMBER.matcher(text).matches() ? text + "ms" : text);
+    } catch (IllegalArgumentException | ArithmeticException | DateTimeParseException e) {
       throw new InvalidConfigException(name, text, "must be a duration such as 500ms, 30s or 1h");
     }
     if (value.isNegative()) {
       throw new InvalidConfigException(name, text, "must not be negative");
     }
     if (NUMBER.matcher(text).matches() && !value.isZero()) {
-      checkMillis(name, text, value);
+      value = withoutUnit(name, text, value);
     }
     if (name.equals(BACKUP_EVERY) && value.compareTo(BACKUP_EVERY_MIN) < 0) {
       throw new InvalidConfigException(name, text, "must be at least 100ms; the default is 1h");
@@ -99,7 +91,7 @@ public final class ValueFormats {
     return duration(name, text);
   }
 
-  private static void checkMillis(String name, String text, Duration value) {
+  private static Duration withoutUnit(String name, String text, Duration value) {
     if (value.toMillis() < PERIOD_MILLIS_MIN.getOrDefault(name, TIMEOUT_MILLIS_MIN)) {
       throw new InvalidConfigException(
           name,
@@ -107,13 +99,22 @@ public final class ValueFormats {
           "has no unit, so it would mean %1$s milliseconds; write %1$ss, %1$sm or %1$sh"
               .formatted(text));
     }
-    if (PERIOD_MILLIS_MIN.containsKey(name)) {
+    // Whole hours in seconds, such as 3600. A rejection would stop the members that run with it.
+    if (name.equals(CHECK_INTERVAL)
+        && value.toMillis() % 3600 == 0
+        && value.toMillisPart() != 0
+        && value.toMillis() <= 86_400) {
+      log.warn("{}={} has no unit and is read as seconds; add a unit", name, text);
+      return Duration.ofSeconds(value.toMillis());
+    }
+    if (PERIOD_MILLIS_MIN.containsKey(name) || name.equals(CHECK_INTERVAL)) {
       log.warn("{}={} has no unit and is read as milliseconds; add a unit", name, text);
     }
+    return value;
   }
 
   /** As in Spring, all units are powers of 1,024: 2GB, 2GiB, 2Gi and 2G are the same. */
-  public static long size(String name, String text) {
+  static long size(String name, String text) {
     Matcher size = SIZE.matcher(text.replace(" ", "").toUpperCase(Locale.ROOT));
     if (!size.matches()) {
       throw new InvalidConfigException(name, text, "must be a size such as 512MB or 2GiB");

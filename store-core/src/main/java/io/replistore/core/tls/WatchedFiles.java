@@ -3,6 +3,7 @@ package io.replistore.core.tls;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.KeyText;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -94,7 +95,15 @@ public final class WatchedFiles implements Supplier<SSLContext> {
 
   @GuardedBy("this")
   private SSLContext onUnusable(@Nullable SSLContext last, Exception cause) {
-    String reason = StoreException.describe(cause);
+    if (last == null
+        && cause instanceof FileSystemException e
+        && KeyText.isIn(String.valueOf(e.getFile()))) {
+      throw new InvalidConfigException(
+          "tls",
+          KeyText.HIDDEN,
+          "needs the path of the key; write the key to a file, or mount the secret as one");
+    }
+    String reason = KeyText.hide(StoreException.describe(cause));
     if (last == null) {
       String value = cause instanceof FileSystemException e ? e.getFile() : null;
       throw new InvalidConfigException(
@@ -131,6 +140,6 @@ public final class WatchedFiles implements Supplier<SSLContext> {
 
   @Override
   public String toString() {
-    return "files=" + files.paths();
+    return KeyText.hide("files=" + files.paths());
   }
 }

@@ -253,9 +253,6 @@ class PropertiesTest {
           address          | 127.0.0.1        | host:port
           address          | 192.0.2.1:7400   | replistore.plaintext-allowed=true
           peers            | node-a=127.0.0.1:7400,b | has "b", which
-          peer             | a=127.0.0.1:1    | did you mean replistore.peers?
-          data.directory   | data             | did you mean replistore.data-directory?
-          elections.job    | true             | not a known property
           """)
   void invalidValue_namesThePropertyTheValueAndTheRemedy(String name, String value, String remedy) {
     set(name, value);
@@ -266,6 +263,22 @@ class PropertiesTest {
     assertThat(failure.reason()).contains(remedy);
     assertThat(new StoreFailureAnalyzer().analyze(failure).getDescription())
         .contains("replistore." + name + "=\"" + value + "\"");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "peer, did you mean replistore.peers?",
+    "data.directory, did you mean replistore.data-directory?",
+    "elections.job, not a known property",
+    "client.pwd, needs replistore.mode=client"
+  })
+  void unknownProperty_namesThePropertyAndTheRemedy_butNotTheValue(String name, String remedy) {
+    set(name, "hunter2");
+
+    assertThat(failure().option()).isEqualTo("replistore." + name);
+    assertThat(new StoreFailureAnalyzer().analyze(failure()).getDescription())
+        .contains(remedy)
+        .doesNotContain("hunter2");
   }
 
   @Test

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.KeyText;
 import io.replistore.cli.Output.NotWrittenException;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -12,6 +13,8 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
@@ -116,11 +119,22 @@ public final class Replistore {
   private static int misused(ParameterException wrong, String[] arguments) {
     CommandLine command = wrong.getCommandLine();
     PrintWriter errors = command.getErr();
-    errors.println(message(wrong));
+    errors.println(unknownOption(wrong).map(Replistore::message).orElseGet(() -> message(wrong)));
     if (!UnmatchedArgumentException.printSuggestions(wrong, errors)) {
       errors.println("Try '" + command.getCommandSpec().qualifiedName() + " --help'.");
     }
     return FAILED;
+  }
+
+  /** Omits what follows the option, which may be a password. */
+  private static Optional<String> unknownOption(ParameterException wrong) {
+    List<String> words =
+        wrong instanceof UnmatchedArgumentException e ? e.getUnmatched() : List.of();
+    return words.stream()
+        .filter(word -> word.matches("(?s)--?[a-zA-Z].*"))
+        .findFirst()
+        .map(word -> word.startsWith("--") ? word.split("=", 2)[0] : word.substring(0, 2))
+        .map(name -> "Unknown option: '" + name + "'");
   }
 
   private static int failed(Exception failure, CommandLine command, ParseResult parsed) {
@@ -151,7 +165,7 @@ public final class Replistore {
 
   /** Escapes {@code text} and prefixes it with the program name. */
   static String message(String text) {
-    return "replistore: " + ByteText.ofMessage(text);
+    return "replistore: " + ByteText.ofMessage(KeyText.hide(text));
   }
 
   /** Reads the version from the jar's manifest. */

@@ -1,5 +1,6 @@
 package io.replistore.server;
 
+import io.replistore.api.internal.KeyText;
 import java.util.stream.Stream;
 
 /** An invalid invocation; the message explains how to fix it. */
@@ -10,7 +11,7 @@ final class UsageException extends RuntimeException {
 
   /** {@code flags} are those at fault, without dashes, the most likely one first. */
   UsageException(String message, String... flags) {
-    super(message);
+    super(KeyText.hide(message));
     this.flags = flags;
   }
 

@@ -29,7 +29,7 @@ public final class ClientProperties {
 
   static boolean isClientMode(Environment environment) {
     return PropertyReader.text(environment, "replistore.mode")
-        .map(text -> PropertyFormats.simple("replistore.mode", Mode.class, text))
+        .map(text -> PropertyFormats.constant("replistore.mode", Mode.class, text))
         .filter(Mode.CLIENT::equals)
         .isPresent();
   }

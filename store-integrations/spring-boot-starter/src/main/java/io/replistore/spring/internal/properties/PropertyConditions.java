@@ -1,5 +1,6 @@
 package io.replistore.spring.internal.properties;
 
+import io.replistore.core.settings.Format;
 import java.util.Optional;
 import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
@@ -12,7 +13,7 @@ public final class PropertyConditions {
 
   private static Optional<Boolean> flag(Environment environment, String name) {
     return PropertyReader.text(environment, name)
-        .map(text -> (Boolean) PropertyFormats.simple(name, Boolean.class, text));
+        .map(text -> (Boolean) Format.FLAG.parse(name, text));
   }
 
   /** The instance registers as a service. */

@@ -1,36 +1,63 @@
 package io.replistore.spring.internal.properties;
 
 import io.replistore.api.error.InvalidConfigException;
-import io.replistore.core.settings.ValueFormats;
+import io.replistore.core.settings.Format;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import org.springframework.boot.convert.ApplicationConversionService;
 import org.springframework.core.convert.ConversionException;
 import org.springframework.core.io.ClassPathResource;
+import org.springframework.util.unit.DataSize;
 
-/** Parses the values whose syntax Spring defines; {@link ValueFormats} parses the others. */
+/** Turns what {@link Format} parses into the types that Spring binds. */
 public final class PropertyFormats {
   /** The file that marks a data directory. */
   private static final String IDENTITY = "IDENTITY";
 
+  private static final Map<Class<?>, Format> FORMATS =
+      Map.of(
+          List.class, Format.LIST,
+          boolean.class, Format.FLAG,
+          Boolean.class, Format.FLAG,
+          int.class, Format.INT,
+          Integer.class, Format.INT,
+          Long.class, Format.LONG,
+          DataSize.class, Format.SIZE,
+          Duration.class, Format.DURATION,
+          Path.class, Format.PATH);
+
   private PropertyFormats() {}
 
-  /** A relative path is relative to the working directory. Explicit URLs are left to Spring. */
-  static Object directory(String name, String text) {
-    if (text.startsWith("file:") || text.startsWith("classpath:")) {
+  static Format of(Class<?> type) {
+    return FORMATS.getOrDefault(type, Format.TEXT);
+  }
+
+  static Object parse(String name, Class<?> type, String text) {
+    if (type.isEnum()) {
+      return constant(name, type, text);
+    }
+    if (type == Path.class) {
+      // Certificates are only read, so they may well be on the class path.
+      return name.endsWith("directory") ? directory(name, text) : text;
+    }
+    Object value = of(type).parse(name, text);
+    return type == DataSize.class ? DataSize.ofBytes((Long) value) : value;
+  }
+
+  /** Spring resolves URLs. A leading ~ is only rejected if the directory is used. */
+  private static Object directory(String name, String text) {
+    if (text.startsWith("file:") || text.startsWith("classpath:") || text.startsWith("~")) {
       return text;
     }
-    try {
-      Path directory = Path.of(text);
-      checkNoDataOnClassPath(name, text, directory);
-      return directory;
-    } catch (InvalidPathException e) {
-      throw new InvalidConfigException(name, text, "is not a valid path");
-    }
+    Path directory = (Path) Format.PATH.parse(name, text);
+    checkNoDataOnClassPath(name, text, directory);
+    return directory;
   }
 
   /** 0.2.0 preferred a class path folder of that name; starting empty would hide its data. */
@@ -44,8 +71,7 @@ public final class PropertyFormats {
     }
   }
 
-  /** A text, a number, a boolean or an enum constant. */
-  static Object simple(String name, Class<?> type, String text) {
+  static <T> T constant(String name, Class<T> type, String text) {
     try {
       return Objects.requireNonNull(
           ApplicationConversionService.getSharedInstance().convert(text, type));

@@ -1,6 +1,7 @@
 package io.replistore.spring.internal.properties;
 
 import io.replistore.api.error.InvalidConfigException;
+import io.replistore.core.settings.Format;
 import io.replistore.core.settings.FormerProperties;
 import io.replistore.core.settings.Options;
 import io.replistore.core.settings.Settings;
@@ -8,8 +9,6 @@ import io.replistore.core.settings.Typos;
 import io.replistore.core.settings.ValueFormats;
 import io.replistore.spring.internal.properties.ReplistoreProperties.WorkerStart;
 import java.lang.reflect.RecordComponent;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -45,9 +44,6 @@ import org.springframework.util.unit.DataSize;
  */
 public final class PropertyReader {
   static final String PREFIX = "replistore";
-
-  /** The lists of {@code name=host:port}, which may also be written as maps. */
-  static final Set<String> MEMBER_LISTS = Set.of("replistore.peers", "replistore.join");
 
   private static final Logger log = LoggerFactory.getLogger(PropertyReader.class);
 
@@ -132,14 +128,18 @@ public final class PropertyReader {
 
   /** The trimmed value of a single property; empty if it is unset or blank. */
   public static Optional<String> text(Environment environment, String name) {
-    return new PropertyReader(environment).scalar(name).filter(text -> !text.isEmpty());
+    boolean isUnquoted = name.startsWith(PREFIX + ".") && !Format.isVerbatim(name);
+    return new PropertyReader(environment)
+        .scalar(name)
+        .map(text -> isUnquoted ? ValueFormats.unquote(text) : text)
+        .filter(text -> !text.isEmpty());
   }
 
   /** For post-processors, which exist before the other properties are bound. */
   public static WorkerStart workerStart(Environment environment) {
     String name = PREFIX + ".worker-start";
     return text(environment, name)
-        .map(text -> (WorkerStart) PropertyFormats.simple(name, WorkerStart.class, text))
+        .map(text -> PropertyFormats.constant(name, WorkerStart.class, text))
         .orElse(WorkerStart.CONTEXT);
   }
 
@@ -173,17 +173,18 @@ public final class PropertyReader {
 
   private void read(String name, Class<?> type) {
     if (type == List.class) {
-      list(name).ifPresent(items -> put(name, String.join(",", items), items));
+      list(name).ifPresent(items -> put(name, items));
       return;
     }
     if (name.equals(ClientProperties.PASSWORD)) {
       readSecret(name);
       return;
     }
-    Optional<String> text = scalar(name);
+    Optional<String> text =
+        scalar(name).map(value -> PropertyFormats.of(type).normalize(name, value, ""));
     text.ifPresent(value -> written.put(name, value));
     text.filter(value -> !value.isEmpty())
-        .ifPresent(value -> normalized.put(name, parse(name, type, value)));
+        .ifPresent(value -> normalized.put(name, PropertyFormats.parse(name, type, value)));
   }
 
   /** Neither trimmed nor kept for error messages. */
@@ -195,26 +196,14 @@ public final class PropertyReader {
     }
   }
 
-  private void put(String name, String text, List<String> items) {
+  private void put(String name, List<String> given) {
+    String text = Format.LIST.normalize(name, String.join(",", given), "");
+    List<?> items = Format.isVerbatim(name) ? given : (List<?>) Format.LIST.parse(name, text);
     boolean hasUrls = name.startsWith(ClientProperties.SECTION);
     written.put(name, hasUrls ? Typos.withoutCredentials(text) : text);
     for (int i = 0; i < items.size(); i++) {
       normalized.put(name + "[" + i + "]", items.get(i));
     }
-  }
-
-  private static Object parse(String name, Class<?> type, String text) {
-    if (type == Duration.class) {
-      return ValueFormats.duration(name, text);
-    }
-    if (type == DataSize.class) {
-      return DataSize.ofBytes(ValueFormats.size(name, text));
-    }
-    if (type == Path.class) {
-      // Certificates are only read, so they may well be on the class path.
-      return name.endsWith("directory") ? PropertyFormats.directory(name, text) : text;
-    }
-    return PropertyFormats.simple(name, type, text);
   }
 
   private Optional<String> scalar(String name) {
@@ -224,7 +213,7 @@ public final class PropertyReader {
 
   private Optional<List<String>> list(String name) {
     List<String> items =
-        MEMBER_LISTS.contains(name) && isMap(ConfigurationPropertyName.of(name))
+        Options.MEMBER_LISTS.contains(name) && isMap(ConfigurationPropertyName.of(name))
             ? entries(ConfigurationPropertyName.of(name))
             : binder.bind(name, Bindable.listOf(String.class)).orElse(null);
     return Optional.ofNullable(items)
@@ -256,7 +245,10 @@ public final class PropertyReader {
     keys.forEach(
         (key, member) ->
             entries.add(
-                member + "=" + binder.bind(key, Bindable.of(String.class)).orElse("").strip()));
+                member
+                    + "="
+                    + ValueFormats.unquote(
+                        binder.bind(key, Bindable.of(String.class)).orElse(""))));
     return entries;
   }
 

@@ -1,14 +1,11 @@
 package io.replistore.spring.internal.properties;
 
-import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.internal.Names;
 import io.replistore.core.settings.Options;
 import io.replistore.core.settings.Typos;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
@@ -26,7 +23,6 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
  * @param set the properties that are set
  */
 record UnknownProperties(Map<String, Class<?>> known, Set<String> set) {
-  private static final Logger log = LoggerFactory.getLogger(UnknownProperties.class);
   private static final ConfigurationPropertyName ROOT =
       ConfigurationPropertyName.of(PropertyReader.PREFIX);
 
@@ -53,7 +49,7 @@ record UnknownProperties(Map<String, Class<?>> known, Set<String> set) {
   private static boolean isItem(
       String property, ConfigurationPropertyName list, ConfigurationPropertyName name) {
     return list.isAncestorOf(name)
-        && (PropertyReader.MEMBER_LISTS.contains(property)
+        && (Options.MEMBER_LISTS.contains(property)
             || name.isNumericIndex(list.getNumberOfElements()));
   }
 
@@ -76,21 +72,14 @@ record UnknownProperties(Map<String, Class<?>> known, Set<String> set) {
     if (isVariable && Names.distance(closest, spelling) == 0 && set.contains(closest)) {
       return; // REPLISTORE_DATA_DIRECTORY is listed as replistore.data.directory.
     }
-    boolean isTypo =
-        !value.isBlank() && Typos.isLikely(spelling, closest, set) && !Options.isLenient(closest);
-    if (isShared(source) && !isTypo) {
-      log.warn(
-          "ignoring unknown property {} in the environment or system properties{}",
-          spelling,
-          isOfOtherMode ? "; a client needs replistore.mode=client" : "");
-      return;
-    }
-    throw new InvalidConfigException(
+    Typos.judge(
         spelling,
-        Typos.shown(spelling, closest, value),
+        closest,
         isOfOtherMode
             ? "needs replistore.mode=client; set that, or remove the property"
-            : Typos.reason(spelling, closest));
+            : Typos.reason(spelling, closest),
+        isShared(source),
+        !value.isBlank() && !set.contains(closest) && !Options.isLenient(closest));
   }
 
   static boolean isShared(ConfigurationPropertySource source) {

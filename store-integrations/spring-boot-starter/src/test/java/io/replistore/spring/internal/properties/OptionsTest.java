@@ -10,8 +10,6 @@ import io.replistore.core.settings.Options;
 import io.replistore.core.settings.StoreKind;
 import io.replistore.raft.RaftStoreConfig;
 import java.lang.reflect.Method;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +18,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.springframework.util.unit.DataSize;
 
 class OptionsTest {
   /** The options that take code, which no property can express, or the properties themselves. */
@@ -51,28 +48,10 @@ class OptionsTest {
   void formats_matchTheTypesThatSpringBinds() {
     Map<String, Class<?>> types = new HashMap<>();
     PropertyReader.collect(PropertyReader.PREFIX, ReplistoreProperties.class, types);
-    Map<Class<?>, Format> formats =
-        Map.of(
-            String.class,
-            Format.TEXT,
-            List.class,
-            Format.LIST,
-            boolean.class,
-            Format.FLAG,
-            Integer.class,
-            Format.INT,
-            Long.class,
-            Format.LONG,
-            DataSize.class,
-            Format.SIZE,
-            Duration.class,
-            Format.DURATION,
-            Path.class,
-            Format.PATH);
 
     assertThat(Options.TABLE)
         .filteredOn(row -> row.format() != Format.SPRING)
-        .allMatch(row -> row.format() == formats.get(types.get(row.property())));
+        .allMatch(row -> row.format() == PropertyFormats.of(types.get(row.property())));
   }
 
   @Test

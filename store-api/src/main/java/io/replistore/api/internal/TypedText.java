@@ -1,4 +1,4 @@
-package io.replistore.api.config;
+package io.replistore.api.internal;
 
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -7,15 +7,20 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Parses values as people type them, in the forms that Spring Boot accepts. */
-final class TypedText {
+/**
+ * Parses values as people type them, in the forms that Spring Boot accepts. Only for Replistore's
+ * own modules: it may change in any release.
+ *
+ * @since 0.7.0
+ */
+public final class TypedText {
   private static final Pattern WITH_UNIT = Pattern.compile("([+-]?\\d+)([a-z]+)");
   private static final Pattern HEXADECIMAL = Pattern.compile("-?(0x|#).*");
 
   private TypedText() {}
 
   /** Removes what editors and shells add: white space around the value, and a byte order mark. */
-  static String stripped(String text) {
+  private static String stripped(String text) {
     return (text.startsWith("\uFEFF") ? text.substring(1) : text).strip();
   }
 
@@ -23,13 +28,13 @@ final class TypedText {
     return stripped(text).toLowerCase(Locale.ROOT);
   }
 
-  static long number(String text) {
+  public static long number(String text) {
     String digits = normalized(text);
     // Long.decode alone would read a leading zero as octal.
     return HEXADECIMAL.matcher(digits).matches() ? Long.decode(digits) : Long.parseLong(digits);
   }
 
-  static boolean flag(String text) {
+  public static boolean flag(String text) {
     return switch (normalized(text)) {
       case "true", "on", "yes", "1" -> true;
       case "false", "off", "no", "0" -> false;
@@ -37,7 +42,7 @@ final class TypedText {
     };
   }
 
-  static Duration duration(String text) {
+  public static Duration duration(String text) {
     String typed = normalized(text);
     Matcher simple = WITH_UNIT.matcher(typed);
     if (simple.matches()) {
@@ -60,7 +65,7 @@ final class TypedText {
   }
 
   /** Calls the application's parser, for which white space may be significant. */
-  static <V> V parse(String text, Function<? super String, ? extends V> parser) {
+  public static <V> V parse(String text, Function<? super String, ? extends V> parser) {
     String line = text.replaceFirst("\r?\n\\z", "");
     String shorter = line.equals(text) || line.endsWith("\n") ? stripped(text) : line;
     if (shorter.equals(text)) {

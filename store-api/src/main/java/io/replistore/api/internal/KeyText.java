@@ -1,0 +1,35 @@
+package io.replistore.api.internal;
+
+import java.util.regex.Pattern;
+
+/**
+ * Keeps a private key out of messages. Platforms inject secrets as text, so users give a key where
+ * its path belongs. Only for Replistore's own modules: it may change in any release.
+ *
+ * @since 0.7.0
+ */
+public final class KeyText {
+  /** What a message shows instead. It is a valid file name on all platforms. */
+  public static final String HIDDEN = "(the text of a key, not a path)";
+
+  private static final String PEM =
+      "-{0,5}BEGIN [A-Z0-9 ]{0,20}PRIVATE KEY.*?(?:END [A-Z0-9 ]{0,20}PRIVATE KEY-*|\\z)";
+
+  /** The Base64 of a PEM file, as in a Kubernetes secret, or of a key without its PEM lines. */
+  private static final String BASE64 =
+      "(?<![A-Za-z0-9])(?:LS0tLS1CRUdJTi|M(?:I[GHI]|H[cQ]|E[Ec]|C4))[A-Za-z0-9+/]{40}[A-Za-z0-9+/=\\s\\\\]*";
+
+  private static final Pattern KEY = Pattern.compile(PEM + "|" + BASE64, Pattern.DOTALL);
+
+  private KeyText() {}
+
+  /** {@code text} with {@link #HIDDEN} in place of each key. */
+  public static String hide(String text) {
+    return KEY.matcher(text).replaceAll(HIDDEN);
+  }
+
+  /** Whether {@code text} contains a key, or did so before {@link #hide}. */
+  public static boolean isIn(String text) {
+    return hide(text).contains(HIDDEN);
+  }
+}

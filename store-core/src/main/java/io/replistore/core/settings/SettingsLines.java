@@ -1,0 +1,138 @@
+package io.replistore.core.settings;
+
+import io.replistore.api.internal.Names;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Finds the line of each property, and the lines that were meant as settings but are none in a
+ * properties file. Those stay unread: two members that suddenly read the rest of {@code peers}
+ * could bootstrap a second cluster beside the one that the first has been running alone.
+ */
+final class SettingsLines {
+  private static final String NAME = "(replistore[._][\\w.-]+)";
+  private static final Pattern OWN = Pattern.compile("(?i)\\P{ASCII}*+" + NAME);
+  private static final Pattern ASSIGNMENT = Pattern.compile("(?i)" + NAME + "\\h*+=");
+
+  /** As in a shell script, a Dockerfile, a Compose file or JSON. */
+  private static final Pattern PREFIXED =
+      Pattern.compile("(?i)(?:(?:export|set|env|-)\\h++|\\$env:|(?=[\"']))[\"']?" + NAME);
+
+  private static final Pattern SECTION =
+      Pattern.compile("(?i)(?:\"?replistore\"?\\h*+:\\h*+\\{?|\\[replistore])\\h*+(?:#.*)?");
+  private static final Pattern ENTRY = Pattern.compile("\"?([\\w.-]++)\"?\\h*+[:=]");
+
+  /** The start of a further item; the group is a member's name. */
+  private static final Pattern ITEM =
+      Pattern.compile(
+          "[-,\\h\"]*+(?:([\\w.-]++)=)?(?:\\w++://)?(?:[\\w.-]++|\\[[\\w:.%]++]):\\d++[\"\\h]*+(?:[,\\\\].*)?");
+
+  private final String file;
+  private final List<String> lines;
+  private final Map<String, Integer> numbers = new HashMap<>();
+  private final Map<String, String> unread = new LinkedHashMap<>();
+
+  SettingsLines(String file, String text) {
+    this.file = file;
+    lines = text.lines().toList();
+    int section = -1;
+    for (int i = 0; i < lines.size(); i++) {
+      String line = lines.get(i).strip();
+      if (isBlankOrComment(line)) {
+        continue;
+      }
+      Matcher own = OWN.matcher(line);
+      Matcher prefixed = PREFIXED.matcher(line);
+      Matcher entry = ENTRY.matcher(line);
+      if (own.lookingAt()) {
+        i = property(own.group(1), i);
+      } else if (prefixed.lookingAt()) {
+        skip(prefixed.group(1), i, "start it with the name, or with an unindented \"export \"");
+      } else if (SECTION.matcher(line).matches()) {
+        section = i;
+      } else if (section >= 0 && isIn(section, i) && entry.lookingAt()) {
+        String name = Options.PREFIX + entry.group(1);
+        skip(name, i, "a properties file has no sections as in YAML; write replistore.NAME=VALUE");
+      } else if (section >= 0 && !isIn(section, i)) {
+        section = -1;
+      }
+    }
+  }
+
+  /** The words that follow the name of a property in a message; empty if it has no line. */
+  String placeOf(String name) {
+    Integer index = numbers.get(Names.letters(name));
+    return index == null ? "" : " in " + place(index);
+  }
+
+  /** For each name, which line is not read, and the remedy. */
+  Map<String, String> unread() {
+    return unread;
+  }
+
+  /** Returns the index of the property's last line. */
+  private int property(String name, int first) {
+    numbers.put(Names.letters(name), first);
+    int last = first;
+    while (isContinued(lines.get(last)) && last + 1 < lines.size()) {
+      Matcher swallowed = ASSIGNMENT.matcher(lines.get(++last).strip());
+      if (swallowed.lookingAt()) {
+        skip(swallowed.group(1), last, "remove the backslash at the end of the line before it");
+      }
+    }
+    int next = last + 1;
+    while (next < lines.size() && isBlankOrComment(lines.get(next).strip())) {
+      next++;
+    }
+    if (next < lines.size() && Options.has(name, Format.LIST) && isFurtherItem(first, last, next)) {
+      skip(name, next, "write the list on one line, or end each line but the last with ,\\");
+    }
+    return last;
+  }
+
+  /** Needs two signs of three, because db.address=host:port may follow a stray comma. */
+  private boolean isFurtherItem(int first, int last, int next) {
+    Matcher item = ITEM.matcher(lines.get(next).strip());
+    if (!item.matches() || OWN.matcher(lines.get(next).strip()).lookingAt()) {
+      return false;
+    }
+    boolean isOpen = lines.get(last).strip().matches(".*[,\\\\=:]");
+    boolean isIndented = indentation(next) > indentation(first);
+    boolean isPlainName = item.group(1) == null || !item.group(1).contains(".");
+    return isOpen ? isIndented || isPlainName : isIndented && isPlainName;
+  }
+
+  private boolean isIn(int section, int index) {
+    return lines.get(section).strip().startsWith("[")
+        ? !lines.get(index).strip().startsWith("[")
+        : indentation(index) > indentation(section);
+  }
+
+  private int indentation(int index) {
+    return lines.get(index).length() - lines.get(index).stripLeading().length();
+  }
+
+  private static boolean isBlankOrComment(String line) {
+    return line.isEmpty() || line.startsWith("#") || line.startsWith("!");
+  }
+
+  private static boolean isContinued(String line) {
+    int end = line.length();
+    while (end > 0 && line.charAt(end - 1) == '\\') {
+      end--;
+    }
+    return (line.length() - end) % 2 == 1;
+  }
+
+  private void skip(String name, int index, String remedy) {
+    unread.putIfAbsent(name, place(index) + " is not read; " + remedy);
+  }
+
+  private String place(int index) {
+    return "line " + (index + 1) + " of " + file;
+  }
+}

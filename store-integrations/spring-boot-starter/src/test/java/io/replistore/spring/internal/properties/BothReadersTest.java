@@ -1,0 +1,203 @@
+package io.replistore.spring.internal.properties;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import io.replistore.api.error.InvalidConfigException;
+import io.replistore.api.internal.KeyText;
+import io.replistore.core.settings.Format;
+import io.replistore.core.settings.Option;
+import io.replistore.core.settings.Options;
+import io.replistore.core.settings.Settings;
+import io.replistore.core.settings.SettingsReader;
+import io.replistore.core.settings.StoreKind;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.springframework.mock.env.MockEnvironment;
+
+/** A property means the same with and without Spring. */
+class BothReadersTest {
+  private static final String DIRECTORY = "replistore.data-directory";
+  private static final Path DATA = Path.of("no such", "data").toAbsolutePath();
+  private static final List<BiFunction<StoreKind, Map<String, Object>, Settings>> READERS =
+      List.of((mode, source) -> SettingsReader.read(mode, null, source), BothReadersTest::spring);
+
+  /** A value, its spellings, and texts that are rejected. */
+  private record Forms(Object value, List<String> valid, List<String> invalid) {
+    Forms(Object value, List<String> valid, String... invalid) {
+      this(value, valid, List.of(invalid));
+    }
+  }
+
+  private static Forms formsOf(Format format) {
+    return switch (format) {
+      case TEXT, SPRING -> new Forms("x", List.of("x", " x\u00A0", "\"x\"", "'x'"));
+      case LIST -> new Forms(List.of("x", "y"), List.of("x,y", " x , y,", "\"x,y\"", "'x', \"y\""));
+      case FLAG -> new Forms(true, List.of("true", "ON", "Yes", "1", "\"true\""), "maybe");
+      case INT ->
+          new Forms(
+              1000, List.of("1000", "+01000", "1 000", "0x3E8", "'1000'"), "1.5", "4294967296");
+      case LONG -> new Forms(1000L, List.of("1000", "0x3e8", "\"1000\""), "many");
+      case SIZE -> new Forms(1L << 30, List.of("1GB", "1 Gi", "1073741824", "\"1g\""), "2");
+      case DURATION ->
+          new Forms(
+              Duration.ofSeconds(20),
+              List.of("20s", "20S", "20000", "PT20S", "\"20s\""),
+              "2",
+              "-1s");
+      case PATH ->
+          new Forms(DATA, List.of(DATA.toString(), "\"" + DATA + "\"", DATA.toUri().toString()));
+    };
+  }
+
+  private static Settings spring(StoreKind mode, Map<String, Object> source) {
+    MockEnvironment environment = new MockEnvironment();
+    environment
+        .getPropertySources()
+        .addFirst(new MapPropertySource("mode", Map.of("replistore.mode", "'" + mode + "'")));
+    boolean isVariable = source.keySet().iterator().next().startsWith("REPLISTORE_");
+    environment
+        .getPropertySources()
+        .addFirst(
+            isVariable
+                ? new SystemEnvironmentPropertySource("systemEnvironment", source)
+                : new MapPropertySource("file", source));
+    return PropertyReader.read(environment).settings();
+  }
+
+  private static List<String> spellings(String name) {
+    return List.of(
+        name,
+        name.replace('-', '_'),
+        Pattern.compile("-(.)")
+            .matcher(name)
+            .replaceAll(part -> part.group(1).toUpperCase(Locale.ROOT)),
+        name.toUpperCase(Locale.ROOT).replaceAll("[.-]", "_"));
+  }
+
+  /** The password is taken as it is. */
+  private static Stream<Option> options(StoreKind mode) {
+    return Options.of(mode)
+        .filter(row -> row.format() != Format.SPRING && !row.property().equals(Options.PASSWORD));
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"RAFT", "CLIENT"})
+  void everyOption_inEverySpelling_hasTheSameValue(StoreKind mode) {
+    for (int name = 0; name < 4; name++) {
+      for (int text = 0; text < 5; text++) {
+        Map<String, Object> source = new HashMap<>();
+        Map<String, Object> expected = new HashMap<>();
+        for (Option option : options(mode).toList()) {
+          Forms forms = formsOf(option.format());
+          source.put(
+              spellings(option.property()).get(name),
+              forms.valid().get(text % forms.valid().size()));
+          expected.put(option.property(), forms.value());
+        }
+        READERS.forEach(
+            reader ->
+                assertThat(reader.apply(mode, source).values())
+                    .as("%s", source)
+                    .containsAllEntriesOf(expected));
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"RAFT", "CLIENT"})
+  void everyOption_invalid_hasTheSameError(StoreKind mode) {
+    for (Option option : options(mode).toList()) {
+      for (String text : formsOf(option.format()).invalid()) {
+        Map<String, Object> source = Map.of(option.property(), text);
+        assertThat(
+                READERS.stream()
+                    .map(
+                        reader ->
+                            catchThrowableOfType(
+                                    InvalidConfigException.class, () -> reader.apply(mode, source))
+                                .getMessage())
+                    .distinct())
+            .hasSize(1);
+      }
+    }
+  }
+
+  @Test
+  void peers_asAMap_areAList() {
+    Map<String, Object> source = Map.of("replistore.peers.a", "h:1", "replistore.peers.b", "'h:2'");
+
+    READERS.forEach(
+        reader ->
+            assertThat(
+                    reader.apply(StoreKind.RAFT, source).texts().get("replistore.peers").split(","))
+                .containsExactlyInAnyOrder("a=h:1", "b=h:2"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"\"%s\"", "%s # volume", "\"%s\" ; volume", "“%s”", "'%s"})
+  void directory_underSpring_isReadAsMeant(String form) {
+    assertThat(directory(form.formatted(DATA))).isEqualTo(DATA);
+  }
+
+  @Test
+  void directory_thatHoldsAMemberUnderItsLiteralName_isKept(@TempDir Path folder)
+      throws IOException {
+    Path meant = Files.createDirectory(folder.resolve("data"));
+    Path literal = Files.createDirectory(folder.resolve("data # volume"));
+    Files.createFile(literal.resolve("IDENTITY"));
+    assertThat(directory(literal.toString())).isEqualTo(literal);
+
+    Files.move(literal.resolve("IDENTITY"), meant.resolve("IDENTITY"));
+    assertThat(directory(literal.toString())).isEqualTo(meant);
+  }
+
+  @Test
+  void directory_withANumberSignInItsName_isKept() {
+    assertThat(directory("node #1")).isEqualTo(Path.of("node #1"));
+  }
+
+  private static Object directory(String text) {
+    return spring(StoreKind.RAFT, Map.of(DIRECTORY, text)).values().get(DIRECTORY);
+  }
+
+  /** Otherwise a rolling upgrade would have two leaders. */
+  @Test
+  void namesOfKeys_keepTheirQuotes() {
+    assertThat(
+            spring(
+                    StoreKind.RAFT,
+                    Map.of(
+                        "replistore.elections", "\"a\"", "replistore.registration.service", "'b'"))
+                .values())
+        .containsEntry("replistore.elections", List.of("\"a\""))
+        .containsEntry("replistore.registration.service", "'b'");
+  }
+
+  @Test
+  void keyInPlaceOfItsPath_isDropped() {
+    Map<String, Object> source =
+        Map.of("replistore.tls.private-key", "-----BEGIN PRIVATE KEY-----\nsesame\n");
+
+    READERS.forEach(
+        reader ->
+            assertThat(reader.apply(StoreKind.RAFT, source).get("tls.private-key", Path.class))
+                .contains(Path.of(KeyText.HIDDEN)));
+  }
+}

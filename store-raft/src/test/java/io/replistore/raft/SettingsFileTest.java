@@ -1,0 +1,151 @@
+package io.replistore.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import io.replistore.api.error.InvalidConfigException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyPairGenerator;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Files that are not quite properties files, and the members that already run with them. */
+class SettingsFileTest {
+  private static final String A = "a=127.0.0.1:1";
+  private static final String B = "b=127.0.0.1:2";
+  private static final String PEERS = "replistore.peers=";
+
+  @TempDir Path folder;
+
+  private RaftStoreConfig read(String text, Map<?, ?>... overrides) throws IOException {
+    return RaftStoreConfig.builder()
+        .clusterName("orders")
+        .self("a", "127.0.0.1:1")
+        .dataDirectory(folder)
+        .settings(Files.writeString(folder.resolve("store.properties"), text), overrides)
+        .build();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        PEERS + A + ",\n  " + B,
+        PEERS + A + ",\r\n" + B,
+        PEERS + A + ",\\ \n  " + B,
+        PEERS + A + "\n  " + B,
+        PEERS + "\n  " + A + ",\n  " + B,
+        "replistore:\n  peers: " + A + "," + B,
+        "[replistore]\npeers = " + A + "," + B,
+        "#!/bin/sh\n  export REPLISTORE_PEERS=" + A + "," + B,
+        "replistore.zone=eu\\\n" + PEERS + A + "," + B
+      })
+  void unreadPeers_bootstrapNoClusterOfOne_butAMemberWithDataKeepsItsOwn(String text)
+      throws IOException {
+    assertThatThrownBy(() -> read(text))
+        .isInstanceOf(InvalidConfigException.class)
+        .hasMessageContainingAll("replistore.peers", "line 2 of");
+    assertThat(read(text, Map.of("REPLISTORE_PEERS", A)).peers()).hasSize(1);
+
+    Files.createFile(folder.resolve("IDENTITY"));
+    assertThat(read(text).peers()).hasSize(1);
+  }
+
+  /** With all three names, b and c could bootstrap a second cluster while a restarts. */
+  @Test
+  void memberInAnUnreadLine_stillDoesNotStart() {
+    assertThatThrownBy(() -> read(PEERS + B + ",\n  " + A))
+        .hasMessageContainingAll("must contain this member", "line 2 of");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        PEERS + A + ",\ndb.address=127.0.0.1:5432",
+        PEERS + A + "\ndb=127.0.0.1:5432",
+        "  export REPLISTORE_DATA_DIRECTORY=other\n  export REPLISTORE_VOTERS=2",
+        "  export REPLISTORE_NEVER_BOOTSTRAPS=maybe",
+        "REPLISTORE_NEVER_BOOTSTRAPS=false\n  export REPLISTORE_NEVER_BOOTSTRAPS=true",
+        "replistore:\n  data-directory: other\n  unknown: 1\nother:\n  peers: 3"
+      })
+  void fileThatWorked_keepsItsMeaning(String text) throws IOException {
+    assertThat(read(text)).hasToString(read("").toString());
+  }
+
+  @Test
+  void indentedExport_preventsABootstrap() throws IOException {
+    assertThat(read("\texport REPLISTORE_NEVER_BOOTSTRAPS=true\r\n").neverBootstraps()).isTrue();
+  }
+
+  @Test
+  void home_isExpanded() throws IOException {
+    Path directory = read("export REPLISTORE_DATA_DIRECTORY=\"$HOME/data\"").dataDirectory();
+
+    assertThat(directory).isAbsolute().hasFileName("data");
+    assertThat(directory.toString()).doesNotContain("$");
+  }
+
+  @Test
+  void backslashBeforeADot_separates_unlessAMemberIsUnderTheFormerName() throws IOException {
+    String text = "replistore.data-directory=" + folder.toString().replace('\\', '/') + "/a\\.data";
+    assertThat(read(text).dataDirectory()).isEqualTo(folder.resolve("a/.data"));
+
+    Files.createFile(Files.createDirectory(folder.resolve("a.data")).resolve("IDENTITY"));
+    assertThat(read(text).dataDirectory()).isEqualTo(folder.resolve("a.data"));
+  }
+
+  @Test
+  void checkInterval_withoutAUnit_isMillisecondsExceptForWholeHours() throws IOException {
+    String name = "replistore.corruption-check-interval=";
+
+    assertThat(read(name + "3600").corruptionCheckInterval()).hasHours(1);
+    assertThat(read(name + "500").corruptionCheckInterval()).hasMillis(500);
+    assertThat(read(name + "3600000").corruptionCheckInterval()).hasHours(1);
+  }
+
+  @Test
+  void largeFile_isRejected() {
+    assertThatThrownBy(() -> read("#".repeat((4 << 20) + 1))).hasMessageContaining("at most 4 MiB");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"pwd=sesame", "client.pwd=sesame", "api-key=a\\sesame"})
+  void unknownName_isReportedWithItsLine_withoutItsValue(String line) {
+    assertThatThrownBy(() -> read("\n\nreplistore." + line))
+        .hasMessageContaining("line 3 of")
+        .hasMessageNotContaining("sesame");
+  }
+
+  @Test
+  void keyInPlaceOfItsPath_isNotShown() throws GeneralSecurityException, IOException {
+    byte[] key = KeyPairGenerator.getInstance("EC").generateKeyPair().getPrivate().getEncoded();
+    String body = Base64.getMimeEncoder().encodeToString(key).replace("\r\n", " ");
+    String pem = "-----BEGIN PRIVATE KEY----- " + body + " -----END PRIVATE KEY-----";
+    String encoded = Base64.getEncoder().encodeToString(pem.getBytes(StandardCharsets.US_ASCII));
+
+    for (String text : List.of(pem, body, encoded)) {
+      Path path = Path.of(text);
+      RaftStoreConfig config =
+          RaftStoreConfig.builder()
+              .clusterName("orders")
+              .self("a", "127.0.0.1:1")
+              .dataDirectory(folder)
+              .tls(TlsConfig.pemFiles(path, path, path))
+              .build();
+      Throwable failure = catchThrowable(() -> RaftStore.open(config).close());
+
+      assertThat(failure).hasMessageContaining("needs the path of the key");
+      assertThat(failure + " " + config + catchThrowable(() -> read("replistore.voters=" + text)))
+          .doesNotContain(text.substring(40, 48));
+    }
+  }
+}
