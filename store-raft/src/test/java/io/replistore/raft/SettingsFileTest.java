@@ -64,7 +64,7 @@ class SettingsFileTest {
   @Test
   void memberInAnUnreadLine_stillDoesNotStart() {
     assertThatThrownBy(() -> read(PEERS + B + ",\n  " + A))
-        .hasMessageContainingAll("must contain this member", "line 2 of");
+        .hasMessageContainingAll("must contain self", "line 2 of");
   }
 
   @ParameterizedTest

@@ -82,6 +82,11 @@ class FlagsTest {
   @Test
   void commandLine_misspeltRejectedOrWithoutValue_namesTheFlag() {
     assertThatThrownBy(() -> flags("--nmae=a")).hasMessage("unknown flag --nmae");
+    String key = "-----BEGIN EC PRIVATE KEY-----\nsesame\n-----END EC PRIVATE KEY-----";
+    assertThatThrownBy(() -> flags("--key-file", key).file("key-file"))
+        .hasMessageContaining("--key-file")
+        .hasMessageNotContaining("sesame");
+    assertThatThrownBy(() -> flags(key)).hasMessageNotContaining("sesame");
     assertThatThrownBy(() -> flags("--discovery=d")).hasMessageContaining("--discovery");
     assertThatThrownBy(() -> flags("--name")).hasMessage("--name needs a value");
     assertThat(KnownFlags.ignored(flags("--max-wals=5", "--name=a", "--heartbeat-interval=9")))

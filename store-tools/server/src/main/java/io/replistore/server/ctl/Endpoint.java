@@ -1,5 +1,7 @@
 package io.replistore.server.ctl;
 
+import io.replistore.api.error.StoreException;
+import io.replistore.core.tls.PemFiles;
 import io.replistore.gateway.shaded.grpc.Channel;
 import io.replistore.gateway.shaded.grpc.ManagedChannel;
 import io.replistore.gateway.shaded.grpc.netty.GrpcSslContexts;
@@ -8,11 +10,12 @@ import io.replistore.gateway.shaded.netty.handler.ssl.JdkSslContext;
 import io.replistore.gateway.shaded.netty.handler.ssl.SslContext;
 import io.replistore.gateway.shaded.netty.handler.ssl.SslContextBuilder;
 import io.replistore.gateway.shaded.netty.handler.ssl.SslProvider;
-import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLException;
 
 /**
  * A connection to one member.
@@ -55,15 +58,20 @@ record Endpoint(String address, boolean isEncrypted, ManagedChannel connection, 
   private static SslContext tls(SslContextBuilder context, Arguments arguments) {
     try {
       if (!arguments.text("cacert", "").isEmpty()) {
-        context.trustManager(new File(arguments.text("cacert", "")));
+        context.trustManager(PemFiles.certificatesIn(Path.of(arguments.text("cacert", ""))));
       }
       if (!arguments.text("cert", "").isEmpty()) {
+        if (arguments.text("key", "").isEmpty()) {
+          throw new CtlException("--cert needs --key");
+        }
+        // Netty's own reader rejects files that a member accepts, such as etcd's EC keys.
         context.keyManager(
-            new File(arguments.text("cert", "")), new File(arguments.text("key", "")));
+            PemFiles.keyIn(Path.of(arguments.text("key", ""))),
+            PemFiles.certificatesIn(Path.of(arguments.text("cert", ""))));
       }
       return context.build();
-    } catch (SSLException | IllegalArgumentException e) {
-      throw new CtlException("cannot load the certificates: " + e.getMessage());
+    } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
+      throw new CtlException("cannot load the certificates: " + StoreException.describe(e));
     }
   }
 
