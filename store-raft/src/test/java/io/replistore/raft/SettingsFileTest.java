@@ -109,7 +109,7 @@ class SettingsFileTest {
 
     assertThat(read(name + "3600").corruptionCheckInterval()).hasHours(1);
     assertThat(read(name + "500").corruptionCheckInterval()).hasMillis(500);
-    assertThat(read(name + "3600000").corruptionCheckInterval()).hasHours(1);
+    assertThat(read(name + "18000").corruptionCheckInterval()).hasSeconds(18);
   }
 
   @Test

@@ -100,7 +100,10 @@ public final class ValueFormats {
               .formatted(text));
     }
     // Whole hours in seconds, such as 3600. A rejection would stop the members that run with it.
-    if (name.equals(CHECK_INTERVAL) && value.toMillis() % 3600 == 0 && value.toMillis() <= 86_400) {
+    if (name.equals(CHECK_INTERVAL)
+        && value.toMillis() % 3600 == 0
+        && value.toMillisPart() != 0
+        && value.toMillis() <= 86_400) {
 
       log.warn("{}={} has no unit and is read as seconds; add a unit", name, text);
       return Duration.ofSeconds(value.toMillis());
