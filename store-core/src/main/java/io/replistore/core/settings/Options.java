@@ -141,9 +141,10 @@ public final class Options {
   /** Whether {@code name}, in any spelling, is a property of that format. */
   static boolean has(String name, Format format) {
     String letters = Names.letters(name);
-    return TABLE.stream()
-        .filter(option -> option.format() == format)
-        .flatMap(Option::names)
+    return Stream.concat(
+            TABLE.stream().filter(option -> option.format() == format).flatMap(Option::names),
+            ServiceProperties.FORMATS.keySet().stream()
+                .filter(one -> ServiceProperties.FORMATS.get(one) == format))
         .anyMatch(property -> Names.letters(property).equals(letters));
   }
 
