@@ -28,12 +28,14 @@ public final class TypedText {
     return stripped(text).toLowerCase(Locale.ROOT);
   }
 
+  /** A decimal or hexadecimal number. */
   public static long number(String text) {
     String digits = normalized(text);
     // Long.decode alone would read a leading zero as octal.
     return HEXADECIMAL.matcher(digits).matches() ? Long.decode(digits) : Long.parseLong(digits);
   }
 
+  /** True or false, on or off, yes or no, or 1 or 0. */
   public static boolean flag(String text) {
     return switch (normalized(text)) {
       case "true", "on", "yes", "1" -> true;
@@ -42,6 +44,7 @@ public final class TypedText {
     };
   }
 
+  /** A number with a unit, a duration in ISO-8601 format, or 0. */
   public static Duration duration(String text) {
     String typed = normalized(text);
     Matcher simple = WITH_UNIT.matcher(typed);
