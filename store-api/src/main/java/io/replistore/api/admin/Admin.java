@@ -46,20 +46,23 @@ import java.util.function.UnaryOperator;
  */
 public interface Admin {
   /**
-   * Returns the problems that need attention in this store and the namespaces inside it, warnings
-   * first. The members' health is not included. A client checks only the namespaces in which it has
-   * used recipes, and lists the others as {@link Problem.Kind#UNCHECKED}.
+   * Returns the problems that need attention in this store and the namespaces inside it, worst
+   * first. They include a missing quorum, unhealthy members and all alarms; see {@link
+   * Problem#code}. For those, a member first calls {@link
+   * io.replistore.api.cluster.Cluster#health}. A client reports only its own health. It checks only
+   * the namespaces in which it has used recipes, and lists the others as {@link
+   * Problem.Kind#UNCHECKED}.
    *
    * <p>The cost is bounded: the call checks 1,000 recipes per list and 100 namespaces, and cuts the
    * check short after 3 s. A limit that is reached, or a read that fails, is listed as {@link
-   * Problem.Kind#UNCHECKED}. The default implementation omits namespaces, the quota and recent
-   * changes.
+   * Problem.Kind#UNCHECKED}. The default implementation omits health, namespaces, the quota and
+   * recent changes.
    *
    * @since 0.6.0
    */
   default List<Problem> problems() {
     ProblemCheck check = new ProblemCheck(Instant.now(), revision -> Optional.empty());
-    check.recipes(this, "", job -> true);
+    check.recipes(this, "");
     return check.problems();
   }
 

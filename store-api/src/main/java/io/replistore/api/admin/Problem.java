@@ -1,14 +1,17 @@
 package io.replistore.api.admin;
 
+import io.replistore.api.internal.Runbook;
+
 /**
  * A condition that may need an operator's attention; see {@link Admin#problems}.
  *
- * @param kind what was found
+ * @param kind what was found; {@link #code} is more specific
  * @param severity whether an operator should act
  * @param namespace the recipe's namespace as UTF-8, relative to the store that was asked; empty for
  *     that store's own recipes
  * @param name the recipe's name, a job's ID or a configuration's prefix; for {@link Kind#UNCHECKED}
- *     the list, such as {@code queues}; empty for the quota
+ *     the list, such as {@code queues}, or the {@link #code} of a health problem; empty for the
+ *     quota
  * @param recipeKind the name of a {@link LockKind} or a {@link QueueKind}; empty for other subjects
  * @param description a human-readable line that names the subject, and quotes no stored value
  * @since 0.6.0
@@ -20,6 +23,28 @@ public record Problem(
     String name,
     String recipeKind,
     String description) {
+  /**
+   * Returns what was found. For a recipe or the quota, this is the name of the {@link #kind}. For
+   * the health of the store, it is the name of an {@link io.replistore.api.cluster.Alarm}, or one
+   * of {@code DATA_LOST}, {@code NO_QUORUM}, {@code NO_LEADER}, {@code NOT_READY}, {@code
+   * MEMBER_STOPPED}, {@code MEMBER_DOWN} and {@code MEMBER_BEHIND}. Later releases may add codes.
+   *
+   * @since 0.7.0
+   */
+  public String code() {
+    return kind == Kind.UNCHECKED && name.matches("[A-Z_]+") ? name : kind.name();
+  }
+
+  /**
+   * Returns the section of the manual that has the next steps, such as {@code
+   * docs/operations/on-call.md#a-lock-is-stuck}.
+   *
+   * @since 0.7.0
+   */
+  public String runbook() {
+    return Runbook.sectionFor(code());
+  }
+
   /** The kind of problem. Later releases may add kinds. */
   public enum Kind {
     /**
@@ -33,7 +58,7 @@ public record Problem(
     JOB_OVERDUE,
     /** A job has missed or failed runs. */
     JOB_FAILED,
-    /** Partitions of a group have no owner. */
+    /** Partitions of a group have no owner. In the first minute, this is information. */
     PARTITIONS_UNOWNED,
     /** A queue has dead letters. */
     DEAD_LETTERS,
@@ -45,7 +70,10 @@ public record Problem(
     CONFIG_UNREAD,
     /** A configuration has changed in the last hour. A valid value may still be harmful. */
     CONFIG_CHANGED,
-    /** A check has failed or has reached a limit, so problems may be missing. */
+    /**
+     * A check has failed or has reached a limit, so problems may be missing. A failed check of the
+     * store's health has this kind too, and a {@link Problem#code} of its own.
+     */
     UNCHECKED
   }
 

@@ -55,7 +55,10 @@ public final class MeterTable {
     return table.rows;
   }
 
-  /** The number of warnings of each kind. No name becomes a tag, so the series are fixed. */
+  /**
+   * The number of warnings of each kind. No name becomes a tag, so the series are fixed. Health
+   * problems do not count, because they have meters and alerts of their own.
+   */
   public static List<Row<List<Problem>>> ofProblems() {
     return Stream.of(Problem.Kind.values())
         .filter(kind -> kind != Problem.Kind.CONFIG_CHANGED)
@@ -72,6 +75,7 @@ public final class MeterTable {
         all ->
             all.stream()
                 .filter(problem -> problem.severity() == Problem.Severity.WARNING)
+                .filter(problem -> !ProblemCheck.isHealth(problem))
                 .filter(problem -> problem.kind() == kind && problem.namespace().isEmpty() == isOwn)
                 .count());
   }

@@ -70,7 +70,8 @@ public final class MetricsCache {
   /** Whether the data is current. Views also succeed on a partitioned or lagging member. */
   public boolean isServing() {
     Reading reading = read();
-    return reading != null && List.of("SERVING", "FAILOVER").contains(reading.health().state());
+    return reading != null
+        && List.of(MemberStates.SERVING, MemberStates.FAILOVER).contains(reading.health().state());
   }
 
   private static double of(@Nullable Reading reading, ToDoubleFunction<Reading> metric) {

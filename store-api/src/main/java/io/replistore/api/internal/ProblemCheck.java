@@ -5,8 +5,10 @@ import io.replistore.api.Revision;
 import io.replistore.api.admin.Admin;
 import io.replistore.api.admin.JobSummary;
 import io.replistore.api.admin.LockKind;
+import io.replistore.api.admin.LockStatus;
 import io.replistore.api.admin.Page;
 import io.replistore.api.admin.PageOptions;
+import io.replistore.api.admin.PartitionGroupStatus;
 import io.replistore.api.admin.Problem;
 import io.replistore.api.admin.Problem.Severity;
 import io.replistore.api.admin.QueueKind;
@@ -24,7 +26,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -44,17 +45,48 @@ public final class ProblemCheck {
   /** Once set, nothing more is read, as each request of a client would wait for its timeout. */
   private @Nullable String outage;
 
+  /** What the lists do not show. An {@link Admin} that knows it implements this interface. */
+  public interface Facts {
+    /** Whether an instance may still run {@code job}. */
+    default boolean isScheduled(JobSummary job) {
+      return true;
+    }
+
+    /** Whether the holder of {@code lock} uses it as a leadership. */
+    default boolean isLeadership(LockStatus lock) {
+      return false;
+    }
+
+    /** Whether {@code group} also had unowned partitions {@code age} ago; true if unknown. */
+    default boolean wasUnowned(PartitionGroupStatus group, Duration age) {
+      return true;
+    }
+  }
+
+  /** Whether {@code problem} is about the quorum, a member or an alarm. */
+  public static boolean isHealth(Problem problem) {
+    return !problem.code().equals(problem.kind().name());
+  }
+
   /** Starts the time limit. {@code ages} returns the age of a revision, if that is known. */
   public ProblemCheck(Instant now, Function<Revision, Optional<Duration>> ages) {
     this.now = now;
     this.ages = ages;
   }
 
-  /** The problems so far, warnings first. */
+  /** The problems so far: warnings first, and among those of one severity, health first. */
   public List<Problem> problems() {
     return found.stream()
-        .sorted(Comparator.comparing(Problem::severity).thenComparing(Problem::kind))
+        .sorted(
+            Comparator.comparing(Problem::severity)
+                .thenComparing(problem -> !isHealth(problem))
+                .thenComparing(Problem::kind))
         .toList();
+  }
+
+  /** Adds health problems, which keep their order. */
+  public void health(List<Problem> problems) {
+    found.addAll(problems);
   }
 
   /** Whether the time limit allows further reads. */
@@ -63,10 +95,11 @@ public final class ProblemCheck {
   }
 
   /** Checks the recipes that {@code admin} lists. */
-  public void recipes(Admin admin, String namespace, Predicate<JobSummary> isScheduled) {
+  public void recipes(Admin admin, String namespace) {
+    Facts facts = admin instanceof Facts known ? known : new Facts() {};
     ProblemRules rules = new ProblemRules(namespace, found::add);
-    each(rules, "jobs", admin::jobs, job -> rules.job(job, now, isScheduled));
-    each(rules, "partitions", admin::partitionGroups, rules::group);
+    each(rules, "jobs", admin::jobs, job -> rules.job(job, now, facts::isScheduled));
+    each(rules, "partitions", admin::partitionGroups, group -> rules.group(group, facts));
     each(
         rules,
         "configurations",
@@ -76,7 +109,7 @@ public final class ProblemCheck {
       each(rules, "queues", page -> admin.queues(kind, page), rules::queue);
     }
     for (LockKind kind : EnumSet.complementOf(EnumSet.of(LockKind.ELECTION))) {
-      each(rules, "locks", page -> admin.locks(kind, page), rules::lock);
+      each(rules, "locks", page -> admin.locks(kind, page), lock -> rules.lock(lock, facts));
     }
   }
 

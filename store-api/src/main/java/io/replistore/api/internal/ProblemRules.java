@@ -32,8 +32,8 @@ public record ProblemRules(String namespace, Consumer<Problem> found) {
   private static final int QUOTA_PERCENT_MAX = 80;
 
   /** Callers that time out or only try leave no waiter, but a semaphore may have free permits. */
-  void lock(LockStatus lock) {
-    if (lock.heldFor().compareTo(WAIT_MAX) >= 0) {
+  void lock(LockStatus lock, ProblemCheck.Facts facts) {
+    if (lock.heldFor().compareTo(WAIT_MAX) >= 0 && !facts.isLeadership(lock)) {
       boolean isSemaphore = lock.kind() == LockKind.SEMAPHORE;
       add(
           Kind.LOCK_STUCK,
@@ -100,11 +100,12 @@ public record ProblemRules(String namespace, Consumer<Problem> found) {
     return "; " + count + " " + kind + " runs, from " + series.get(0).first() + " to " + last;
   }
 
-  void group(PartitionGroupStatus group) {
+  void group(PartitionGroupStatus group, ProblemCheck.Facts facts) {
     if (group.unowned() > 0) {
       String text =
           subject("group", group.name()) + " has " + plural(group.unowned(), "unowned partition");
-      warn(Kind.PARTITIONS_UNOWNED, group.name(), text);
+      Severity severity = facts.wasUnowned(group, WAIT_MAX) ? Severity.WARNING : Severity.INFO;
+      add(Kind.PARTITIONS_UNOWNED, severity, group.name(), "", text);
     }
   }
 

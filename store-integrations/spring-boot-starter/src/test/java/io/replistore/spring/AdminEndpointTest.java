@@ -26,7 +26,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -161,11 +160,7 @@ class AdminEndpointTest {
                   names.addAll(page.findValuesAsText("name"));
                   after = page.path("next").asText();
                 } while (!after.isEmpty());
-                assertThat(names)
-                    .isEqualTo(
-                        show.equals("always")
-                            ? List.of(NAME, "z", "a")
-                            : Collections.nCopies(3, "******"));
+                assertThat(names).containsExactly(NAME, "z", "a");
               }
             });
   }
@@ -479,7 +474,7 @@ class AdminEndpointTest {
 
   @ParameterizedTest
   @CsvSource({"never, false", "when-authorized, true"})
-  void names_followShowValues(String show, boolean isShown) {
+  void keys_followShowValues_andRecipeNamesAreShown(String show, boolean isShown) {
     EXPOSED
         .withPropertyValues(SHOW + show, "replistore.elections=secret")
         .run(
@@ -493,8 +488,11 @@ class AdminEndpointTest {
               await().until(() -> get(context, 200, "history", LIMITS).get("items").size() > 1);
               await().until(() -> !get(context, 200, "elections", Map.of()).get("items").isEmpty());
               List<JsonNode> views = new ArrayList<>();
-              for (String view :
-                  List.of("locks", "elections", "queues", "configurations", "usage")) {
+              for (String view : List.of("locks", "elections", "queues")) {
+                assertThat(get(context, 200, view, Map.of("prefix", "se")).findValuesAsText("name"))
+                    .containsExactly("secret");
+              }
+              for (String view : List.of("configurations", "usage")) {
                 views.add(get(context, 200, view, Map.of()));
               }
               for (String view : List.of("history", "configurations", "usage")) {
@@ -507,23 +505,26 @@ class AdminEndpointTest {
   }
 
   @Test
-  void maskedNames_areNotRevealedByCursorsOrPrefixes() {
+  void maskedKeys_areNotRevealedByCursorsOrPrefixes() {
     EXPOSED.run(
         context -> {
-          context.getBean(Coordination.class).lock("order/ab").lock(WAIT);
-          context.getBean(Coordination.class).lock("order/ab-c").lock(WAIT);
+          for (String prefix : List.of("/order/ab/", "/order/ab-c/")) {
+            var unused = context.getBean(Coordination.class).config(prefix, values -> 1);
+          }
+          String view = "configurations";
           assertThat(
-                  get(context, 200, "locks", Map.of("prefix", "order/", "limit", 1))
+                  get(context, 200, view, Map.of("prefix", "/order/", "limit", 1))
                       .get("next")
                       .asText())
               .isEqualTo("1");
-          assertThat(get(context, 200, "locks", Map.of("prefix", "order/a")).toString())
-              .isEqualTo(get(context, 200, "locks", Map.of("prefix", "order/x")).toString())
-              .contains("warning");
+          assertThat(get(context, 403, view, Map.of("prefix", "/order/a")).toString())
+              .contains("show-values");
+          get(context, 403, view, Map.of("prefix", "/order/x"));
           assertThat(
-                  get(context, 200, "locks", Map.of("prefix", "order/ab")).findValuesAsText("name"))
-              .containsExactly("order/ab");
-          get(context, 400, "locks", Map.of("after", "MG9yZGVy"));
+                  get(context, 200, view, Map.of("prefix", "/order/ab/"))
+                      .findValuesAsText("prefix"))
+              .containsExactly("/order/ab/");
+          get(context, 400, view, Map.of("after", "MG9yZGVy"));
           get(context, 403, "usage", Map.of("prefix", "/tokens/9"));
         });
   }

@@ -154,7 +154,7 @@ class ClientModeTest {
               assertThat(
                       AdminEndpointTest.get(context, 200, "locks", Map.of())
                           .findValuesAsText("name"))
-                  .containsExactly("******");
+                  .containsExactly("a/b");
               AdminEndpointTest.post(
                   context, 200, "locks/release", Map.of("name", "a/b", "token", token));
               assertThat(context.getBean(ClientEndpoint.class).health())

@@ -1,6 +1,7 @@
 package io.replistore.core.recipes.coordination;
 
 import io.replistore.api.Bytes;
+import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.admin.Admin;
@@ -19,12 +20,16 @@ import io.replistore.api.admin.Problem;
 import io.replistore.api.admin.QueueKind;
 import io.replistore.api.admin.QueueStatus;
 import io.replistore.api.admin.Usage;
+import io.replistore.api.cluster.Alarm;
+import io.replistore.api.cluster.ClusterHealth;
 import io.replistore.api.cluster.Role;
+import io.replistore.api.cluster.StoreStatus;
 import io.replistore.api.config.ConfigEdit;
 import io.replistore.api.config.ConfigValues;
 import io.replistore.api.config.ConfigVersion;
 import io.replistore.api.coordination.FencingToken;
 import io.replistore.api.error.RequestException;
+import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.internal.NamespaceAdmins;
 import io.replistore.api.internal.ProblemCheck;
 import io.replistore.api.internal.job.JobDelays;
@@ -41,9 +46,12 @@ import io.replistore.core.recipes.job.schedule.InstanceStates;
 import io.replistore.core.recipes.lock.LockAdmin;
 import io.replistore.core.recipes.partition.PartitionAdmin;
 import io.replistore.core.recipes.queue.QueueAdmin;
+import io.replistore.core.recipes.request.BlockedRecipes;
 import io.replistore.core.recipes.usage.UsageAdmin;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -52,12 +60,19 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /** Passes each call to the package of its recipe, which alone knows its keys. */
-record StoreAdmin(ReplicatedStore store, AdminScope scope) implements Admin {
+record StoreAdmin(ReplicatedStore store, AdminScope scope) implements Admin, ProblemCheck.Facts {
+  /** The keys that are UTF-8, which a gateway's reserved keys are not. */
+  private static final KeyRange ALL_KEYS =
+      KeyRange.closedOpen(Bytes.of((byte) 0), Bytes.of((byte) 0xff));
+
   @Override
   public List<Problem> problems() {
+    List<Problem> health =
+        health(); // This may wait for members, which must not use up the check's time.
     ProblemCheck check = new ProblemCheck(now(), revision -> Optional.of(scope.ageOf(revision)));
+    check.health(health);
     check.quota(store);
-    check.recipes(this, "", this::isScheduled);
+    check.recipes(this, "");
     // A configuration that was never valid may have no history, so only its view reveals it.
     Set<Bytes> namespaces =
         new TreeSet<>(RejectedConfigs.of(scope.sessions()).namespacesIn(scope.store()));
@@ -75,14 +90,31 @@ record StoreAdmin(ReplicatedStore store, AdminScope scope) implements Admin {
             "namespaces", "there are more than " + checked + "; pass a namespace to check it");
         break;
       }
-      Admin inner = NamespaceAdmins.of(store, namespace, scope.options());
-      check.recipes(
-          inner,
-          namespace.utf8(),
-          job -> !(inner instanceof StoreAdmin own) || own.isScheduled(job));
+      check.recipes(NamespaceAdmins.of(store, namespace, scope.options()), namespace.utf8());
       checked++;
     }
     return check.problems();
+  }
+
+  private List<Problem> health() {
+    try {
+      StoreStatus status = store.status();
+      Optional<ClusterHealth> cluster =
+          status.role() == Role.CLIENT ? Optional.empty() : Optional.of(store.cluster().health());
+      Set<Alarm> alarms = new HashSet<>(status.alarms());
+      alarms.remove(Alarm.CONFIG_REJECTED); // Each configuration has an entry of its own.
+      BlockedRecipes blocked = scope.sessions().context().blocked();
+      boolean seesAllRecipes = scope.store().prefix().isEmpty() && scope.mayRead(ALL_KEYS);
+      return new HealthProblems(
+              store.cluster().self(),
+              blocked.withoutCauses(store.cluster()::localHealth),
+              alarms,
+              seesAllRecipes ? blocked.names() : "",
+              cluster)
+          .list();
+    } catch (StoreClosedException e) {
+      return List.of(); // Each of the other checks reports it.
+    }
   }
 
   /** Returns whether all namespaces were found. */
@@ -103,7 +135,18 @@ record StoreAdmin(ReplicatedStore store, AdminScope scope) implements Admin {
     return Instant.ofEpochMilli(scope.sessions().context().ticker().epochMillis());
   }
 
-  private boolean isScheduled(JobSummary job) {
+  @Override
+  public boolean isLeadership(LockStatus lock) {
+    return new LockAdmin(scope, lock.kind()).isLeadership(lock);
+  }
+
+  @Override
+  public boolean wasUnowned(PartitionGroupStatus group, Duration age) {
+    return new PartitionAdmin(scope).wasUnowned(group.name(), age);
+  }
+
+  @Override
+  public boolean isScheduled(JobSummary job) {
     try {
       return isDeclaredHere(job) || !scope.firstKeys(ownersOf(job).candidates(), 1).isEmpty();
     } catch (RequestException e) {

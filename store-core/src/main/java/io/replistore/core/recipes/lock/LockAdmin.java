@@ -46,6 +46,13 @@ public record LockAdmin(AdminScope scope, LockKind kind) {
             now.waiters().size()));
   }
 
+  /** Whether the holder has acquired {@code lock} through {@link QueueLock#asLeadership}. */
+  public boolean isLeadership(LockStatus lock) {
+    long token = lock.holders().get(0).token().value();
+    return scope.stream(recipe().keys(lock.name()).inner(QueueLock.LEADERSHIP).all())
+        .anyMatch(entry -> entry.createRevision().value() == token);
+  }
+
   /** A waiter writes nothing when its turn comes, so this bisects the history for that revision. */
   private Revision heldSince(RecipeKeys keys, Revision token, Revision now) {
     long waiting = token.value() - 1;

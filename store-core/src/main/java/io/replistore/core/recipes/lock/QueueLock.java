@@ -4,6 +4,7 @@ import io.replistore.api.Bytes;
 import io.replistore.api.cluster.TimingListener.AcquisitionKind;
 import io.replistore.api.coordination.FencedLock;
 import io.replistore.api.coordination.HeldLock;
+import io.replistore.api.internal.LeadershipLock;
 import io.replistore.core.recipes.lock.QueuedKey.Mode;
 import io.replistore.core.recipes.request.BlockingWaits;
 import io.replistore.core.recipes.session.BoundSession;
@@ -30,7 +31,15 @@ public record QueueLock(
     SessionSource sessions,
     RecipeKeys keys,
     Predecessors predecessors)
-    implements FencedLock {
+    implements FencedLock, LeadershipLock {
+  /** Keys in this directory queue like all others, also for earlier releases. */
+  static final String LEADERSHIP = "leadership";
+
+  @Override
+  public FencedLock asLeadership() {
+    return new QueueLock(kind, name, sessions, keys.inner(LEADERSHIP), predecessors);
+  }
+
   @Override
   public HeldLock lock(Duration timeout) {
     Deadline deadline = BlockingWaits.deadline(timeout, sessions.context().ticker());

@@ -1,6 +1,7 @@
 package io.replistore.core.recipes.request;
 
 import io.replistore.api.Bytes;
+import io.replistore.api.cluster.LocalHealth;
 import io.replistore.api.error.OverloadedException;
 import io.replistore.api.error.PartitionCountMismatchException;
 import io.replistore.api.error.StoreException;
@@ -14,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -62,6 +64,31 @@ public final class BlockedRecipes {
     int named = Math.min(all.size(), NAMED_MAX);
     return String.join("; ", all.subList(0, named))
         + (all.size() > named ? "; " + (all.size() - named) + " more recipes are blocked" : "");
+  }
+
+  /** As {@link #describe}, without the causes, which may quote stored values. */
+  public String names() {
+    List<String> all = blocked.stream().map(Status::recipe).distinct().sorted().toList();
+    int named = Math.min(all.size(), NAMED_MAX);
+    return String.join(", ", all.subList(0, named))
+        + (all.size() > named ? ", and " + (all.size() - named) + " more" : "");
+  }
+
+  /** Reads {@code source}, and removes from its reason what {@link #describe} has added. */
+  public LocalHealth withoutCauses(Supplier<LocalHealth> source) {
+    String causes = describe();
+    LocalHealth health = source.get();
+    String reason =
+        causes.isEmpty()
+            ? health.reason()
+            : health
+                .reason()
+                .replace("; " + causes, "")
+                .replace(causes + "; ", "")
+                .replace(causes, "");
+    boolean isUnchanged = causes.equals(describe());
+    return new LocalHealth(
+        health.state(), health.ready(), health.healthy(), isUnchanged ? reason : "");
   }
 
   /** Names and causes contain the application's text, which must not forge or flood a log line. */

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.Bytes;
+import io.replistore.api.KeyRange;
+import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.admin.Admin;
@@ -201,6 +203,50 @@ class AdminTest extends AdminContract {
           large.coordination().admin(o -> o.readable(keys -> keys.start().utf8().startsWith("c:")));
       assertThat(limited.problems().toString()).contains("'c:'").doesNotContain("teams");
     }
+  }
+
+  @Test
+  void problems_nameABlockedRecipe_butNotItsCause_andOnlyToItsReaders() {
+    var unused =
+        recipes()
+            .election("planner")
+            .worker(
+                leadership -> {
+                  throw new IllegalStateException("hunter2");
+                });
+    await()
+        .until(
+            () -> {
+              ticker.advance(Duration.ofSeconds(1));
+              return admin.problems().toString().contains("planner");
+            });
+
+    assertThat(admin.problems()).map(Problem::code).contains("RECIPE_BLOCKED");
+    assertThat(admin.problems().toString()).doesNotContain("hunter2");
+    assertThat(recipes().admin(o -> o.readable(keys -> false)).problems().toString())
+        .contains("RECIPE_BLOCKED")
+        .doesNotContain("planner");
+  }
+
+  @Test
+  void problems_warnOfUnownedPartitions_onlyAfterAHandoverWouldBeOver() {
+    var unused =
+        recipes()
+            .schedule("j", Schedule.every(Duration.ofHours(1)), run -> {}, o -> o.partitions(1));
+    ticker.advance(MINUTE.multipliedBy(2));
+    List<KeyValue> keys =
+        store.kv().range(KeyRange.prefix("/coordination/partitions/")).keyValues();
+    unused.close();
+    ticker.advance(MINUTE.multipliedBy(2));
+    keys.stream()
+        .filter(key -> key.key().utf8().contains("/member"))
+        .forEach(key -> store.kv().put(key.key(), key.value()));
+
+    assertThat(admin.problems())
+        .map(one -> one.code() + " " + one.severity())
+        .containsExactly("PARTITIONS_UNOWNED INFO");
+    ticker.advance(MINUTE.multipliedBy(2));
+    assertThat(admin.problems()).map(Problem::severity).containsExactly(Problem.Severity.WARNING);
   }
 
   @Test

@@ -7,6 +7,7 @@ import io.replistore.api.admin.ConfigSetting;
 import io.replistore.api.admin.ConfigStatus;
 import io.replistore.api.admin.DeadItem;
 import io.replistore.api.admin.JobSummary;
+import io.replistore.api.admin.Problem;
 import io.replistore.api.coordination.FencingToken;
 import io.replistore.api.internal.SettingText;
 import io.replistore.api.lease.LeaseId;
@@ -33,6 +34,7 @@ public final class AdminJson {
   private static final Gson REVEALED =
       PLAIN
           .newBuilder()
+          .registerTypeAdapter(Problem.class, as(AdminJson::problem))
           .registerTypeAdapter(JobSummary.class, as(AdminJson::job))
           .registerTypeAdapter(ConfigSetting.class, as(AdminJson::setting))
           .create();
@@ -75,6 +77,13 @@ public final class AdminJson {
 
   private static String base64(Bytes bytes) {
     return Base64.getEncoder().encodeToString(bytes.toByteArray());
+  }
+
+  private static JsonObject problem(Problem problem) {
+    JsonObject json = PLAIN.toJsonTree(problem).getAsJsonObject();
+    json.addProperty("code", problem.code());
+    json.addProperty("runbook", problem.runbook());
+    return json;
   }
 
   private static JsonObject job(JobSummary job) {

@@ -31,9 +31,9 @@ final class RegistryLock implements Lock {
   private final FencedLock lock;
   private final ConcurrentMap<String, ThreadLock> used;
 
-  RegistryLock(SessionRecipes recipes, String name, ConcurrentMap<String, ThreadLock> used) {
+  RegistryLock(SessionRecipes recipes, FencedLock lock, ConcurrentMap<String, ThreadLock> used) {
     this.recipes = recipes;
-    this.lock = recipes.lock(name);
+    this.lock = lock;
     this.used = used;
   }
 

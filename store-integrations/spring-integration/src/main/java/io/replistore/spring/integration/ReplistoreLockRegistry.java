@@ -1,11 +1,14 @@
 package io.replistore.spring.integration;
 
+import io.replistore.api.coordination.FencedLock;
 import io.replistore.api.coordination.SessionRecipes;
+import io.replistore.api.internal.LeadershipLock;
 import java.time.Duration;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.Lock;
+import org.springframework.integration.support.leader.LockRegistryLeaderInitiator;
 import org.springframework.integration.support.locks.LockRegistry;
 import org.springframework.integration.util.CheckedCallable;
 import org.springframework.integration.util.CheckedRunnable;
@@ -36,6 +39,9 @@ import org.springframework.integration.util.CheckedRunnable;
  * @since 0.2.0
  */
 public final class ReplistoreLockRegistry implements LockRegistry {
+  /** Enough for proxies and wrappers around the registry. */
+  private static final int CALLERS_MAX = 32;
+
   private final SessionRecipes recipes;
 
   /** The locks that threads hold or wait for; unused locks are removed. */
@@ -57,7 +63,29 @@ public final class ReplistoreLockRegistry implements LockRegistry {
    */
   @Override
   public Lock obtain(Object key) {
-    return new RegistryLock(recipes, key.toString(), used);
+    FencedLock lock = recipes.lock(key.toString());
+    return new RegistryLock(
+        recipes,
+        lock instanceof LeadershipLock own && isForLeaderInitiator() ? own.asLeadership() : lock,
+        used);
+  }
+
+  /**
+   * Spring's initiator holds its lock for as long as it leads, and only the call stack identifies
+   * it. It obtains the lock in a constructor, whereas it calls the application's code from methods.
+   */
+  private static boolean isForLeaderInitiator() {
+    return StackWalker.getInstance()
+        .walk(
+            frames ->
+                frames
+                    .limit(CALLERS_MAX)
+                    .anyMatch(
+                        frame ->
+                            frame
+                                    .getClassName()
+                                    .startsWith(LockRegistryLeaderInitiator.class.getName())
+                                && frame.getMethodName().equals("<init>")));
   }
 
   // LockRegistry has a type parameter only since Spring Integration 7. With a type argument,

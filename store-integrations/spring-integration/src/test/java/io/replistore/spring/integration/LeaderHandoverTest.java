@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.admin.Problem;
 import io.replistore.api.coordination.SessionRecipes;
 import io.replistore.api.error.HoldLostException;
 import io.replistore.core.InMemoryStore;
@@ -201,6 +202,28 @@ class LeaderHandoverTest {
       await().until(() -> a.getContext().isLeader());
       a.destroy(); // which interrupts the thread that then unlocks
       await().until(() -> other.tryLock().isPresent());
+    }
+  }
+
+  @Test
+  void springsInitiator_holdsNoStuckLock_butExcludesOtherUsersOfThatLock() {
+    ManualTicker clock = new ManualTicker();
+    try (ReplicatedStore shared = InMemoryStore.create(o -> o.ticker(clock))) {
+      LockRegistryLeaderInitiator a = springsInitiator(shared);
+      await().until(() -> a.getContext().isLeader());
+      assertThat(shared.coordination().lock("billing").tryLock()).isEmpty();
+      assertThat(new ReplistoreLockRegistry(shared.coordination()).obtain("other").tryLock())
+          .isTrue();
+
+      for (int i = 0; i < 120; i++) {
+        clock.advance(Duration.ofSeconds(1));
+      }
+
+      assertThat(shared.coordination().admin().problems())
+          .map(Problem::name)
+          .containsExactly("other");
+      assertThat(a.getContext().isLeader()).isTrue();
+      a.destroy();
     }
   }
 

@@ -12,14 +12,12 @@ import io.replistore.gateway.shaded.google.gson.JsonPrimitive;
 import io.replistore.gateway.shaded.grpc.Status;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
-import java.time.Duration;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Map;
@@ -41,9 +39,8 @@ final class AdminClient {
 
   AdminClient(Endpoint endpoint) {
     this.endpoint = endpoint;
-    HttpClient.Builder builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
-    http = (endpoint.isEncrypted() ? builder.sslContext(endpoint.sslContext()) : builder).build();
-    token = UserChannel.token(endpoint.connection(), endpoint.arguments());
+    http = endpoint.httpClient();
+    token = UserChannel.token(endpoint);
   }
 
   /** A part of a query; empty without a value. */
@@ -88,19 +85,12 @@ final class AdminClient {
 
   private HttpRequest.Builder request(String route, String query) {
     Arguments arguments = endpoint.arguments();
-    String gateway = (endpoint.isEncrypted() ? "https://" : "http://") + endpoint.address();
     String common =
         "?reveal="
             + arguments.isOn("reveal")
             + parameter("namespace", arguments.text("namespace", ""));
-    try {
-      HttpRequest.Builder request =
-          HttpRequest.newBuilder(URI.create(gateway).resolve("/console/" + route + common + query))
-              .timeout(Duration.ofSeconds(Timeouts.seconds(arguments)));
-      return token.isEmpty() ? request : request.header("Authorization", token);
-    } catch (IllegalArgumentException e) {
-      throw new CtlException("invalid --endpoints or --command-timeout: " + e.getMessage());
-    }
+    HttpRequest.Builder request = endpoint.request("/console/" + route + common + query);
+    return token.isEmpty() ? request : request.header("Authorization", token);
   }
 
   private JsonObject send(HttpRequest.Builder request, String ifUnknown) {

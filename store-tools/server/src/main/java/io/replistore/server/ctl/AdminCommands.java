@@ -10,6 +10,7 @@ import io.replistore.gateway.shaded.google.gson.JsonElement;
 import io.replistore.gateway.shaded.google.gson.JsonObject;
 import io.replistore.gateway.shaded.google.gson.JsonPrimitive;
 import java.time.Instant;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -38,12 +39,23 @@ final class AdminCommands {
     this.output = output;
   }
 
-  @Command(description = "Lists what needs attention.")
+  @Command(description = "Lists what needs attention, worst first.")
   void problems() {
-    output.table(
-        client.view("problems", "").getAsJsonObject(),
-        "items",
-        "severity kind namespace name description");
+    JsonObject result = client.view("problems", "").getAsJsonObject();
+    Set<String> sections = new LinkedHashSet<>();
+    for (JsonElement item : result.getAsJsonArray("items")) {
+      // A gateway of 0.6.0 sends no code.
+      if (!output.isJson() && item instanceof JsonObject problem && problem.has("code")) {
+        String code = text(problem, "code");
+        if (!code.equals(text(problem, "kind"))) {
+          problem.addProperty("kind", code);
+          problem.addProperty("name", "");
+        }
+        sections.add("See " + text(problem, "runbook") + " for " + code);
+      }
+    }
+    output.table(result, "items", "severity kind namespace name description");
+    sections.forEach(output::note);
   }
 
   @Command(description = "Lists the holders of locks, semaphores and elections.")

@@ -3,10 +3,12 @@ package io.replistore.server.ctl;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.replistore.api.internal.Runbook;
 import io.replistore.gateway.shaded.grpc.Status;
 import io.replistore.gateway.shaded.grpc.StatusRuntimeException;
 import java.io.PrintStream;
 import java.net.ConnectException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -83,21 +85,30 @@ public final class Ctl {
     return 0;
   }
 
-  /** Tries the endpoints in order until one is reachable. */
+  /** Tries the endpoints in order until one is reachable and can check the login. */
   private void onFirstReachable(Consumer<Endpoint> action) {
-    List<String> addresses = Endpoint.addresses(arguments);
-    for (int i = 0; i < addresses.size(); i++) {
-      try (Endpoint endpoint = Endpoint.open(addresses.get(i), arguments)) {
+    List<String> failures = new ArrayList<>();
+    boolean isAnyRunning = false;
+    for (String address : Endpoint.addresses(arguments)) {
+      try (Endpoint endpoint = Endpoint.open(address, arguments)) {
         action.accept(endpoint);
         return;
       } catch (StatusRuntimeException e) {
-        boolean isUnreached =
-            e.getStatus().getCode() == Status.Code.UNAVAILABLE
-                && e.getStatus().getCause() instanceof ConnectException;
-        if (!isUnreached || i == addresses.size() - 1) {
+        Status status = e.getStatus();
+        if (status.getCause() instanceof NotReadyException) {
+          isAnyRunning = true;
+          failures.add(String.valueOf(status.getDescription()));
+        } else if (status.getCode() == Status.Code.UNAVAILABLE
+            && status.getCause() instanceof ConnectException) {
+          failures.add("cannot connect to " + address);
+        } else {
           throw e;
         }
       }
     }
+    if (!isAnyRunning) {
+      failures.add("start that member or pass another in --endpoints; see " + Runbook.MEMBER);
+    }
+    throw new CtlException(String.join("; ", failures));
   }
 }

@@ -11,11 +11,14 @@ import io.replistore.gateway.shaded.netty.handler.ssl.SslContext;
 import io.replistore.gateway.shaded.netty.handler.ssl.SslContextBuilder;
 import io.replistore.gateway.shaded.netty.handler.ssl.SslProvider;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLContext;
 
 /**
  * A connection to one member.
@@ -49,10 +52,25 @@ record Endpoint(String address, boolean isEncrypted, ManagedChannel connection, 
         arguments);
   }
 
-  /** The same certificates, for HTTP. */
-  SSLContext sslContext() {
-    SslContextBuilder context = SslContextBuilder.forClient().sslProvider(SslProvider.JDK);
-    return ((JdkSslContext) tls(context, arguments)).context();
+  /** A client with the same certificates. */
+  HttpClient httpClient() {
+    HttpClient.Builder builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
+    if (isEncrypted) {
+      SslContextBuilder context = SslContextBuilder.forClient().sslProvider(SslProvider.JDK);
+      builder.sslContext(((JdkSslContext) tls(context, arguments)).context());
+    }
+    return builder.build();
+  }
+
+  /** A request to this member, with the command's timeout. */
+  HttpRequest.Builder request(String path) {
+    try {
+      return HttpRequest.newBuilder(
+              URI.create((isEncrypted ? "https://" : "http://") + address).resolve(path))
+          .timeout(Duration.ofSeconds(Timeouts.seconds(arguments)));
+    } catch (IllegalArgumentException e) {
+      throw new CtlException("invalid --endpoints or --command-timeout: " + e.getMessage());
+    }
   }
 
   private static SslContext tls(SslContextBuilder context, Arguments arguments) {
@@ -76,7 +94,7 @@ record Endpoint(String address, boolean isEncrypted, ManagedChannel connection, 
   }
 
   Channel channel() {
-    return UserChannel.of(connection, arguments);
+    return UserChannel.of(this);
   }
 
   @Override

@@ -24,13 +24,15 @@ final class UserChannel extends Channel {
     this.token = token;
   }
 
-  static Channel of(Channel channel, Arguments arguments) {
-    String token = token(channel, arguments);
+  static Channel of(Endpoint endpoint) {
+    Channel channel = endpoint.connection();
+    String token = token(endpoint);
     return token.isEmpty() ? channel : new UserChannel(channel, token);
   }
 
   /** Logs in; empty unless {@code --user} is set and the cluster has authentication enabled. */
-  static String token(Channel channel, Arguments arguments) {
+  static String token(Endpoint endpoint) {
+    Arguments arguments = endpoint.arguments();
     String user = arguments.text("user", "");
     if (user.isEmpty()) {
       return "";
@@ -45,14 +47,14 @@ final class UserChannel extends Channel {
             .setPassword(colon < 0 ? arguments.text("password", "") : user.substring(colon + 1))
             .build();
     try {
-      return Timeouts.limited(AuthGrpc.newBlockingStub(channel), arguments)
+      return Timeouts.limited(AuthGrpc.newBlockingStub(endpoint.connection()), arguments)
           .authenticate(request)
           .getToken();
     } catch (StatusRuntimeException e) {
       if (e.getStatus().getCode() == Status.Code.FAILED_PRECONDITION) {
         return "";
       }
-      throw e;
+      throw LoginFailure.explain(endpoint, e);
     }
   }
 

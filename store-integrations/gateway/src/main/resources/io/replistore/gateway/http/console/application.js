@@ -1,4 +1,4 @@
-// The application's part of the overview: its problems, and a tile for each kind of recipe.
+// The list of problems for the overview, and a tile for each kind of recipe.
 
 import { admin } from "./api.js";
 import { bytesOf, el, link, number, plural } from "./text.js";
@@ -34,42 +34,60 @@ const SENTENCES_MAX = 3;
 
 let latest;
 let readAt = -Infinity;
+let readFor;
 
-/** Resolves with `{ result }` or `{ failure }`. It costs more than the cluster status, so it is read less often. */
-export function application() {
-  if (performance.now() - readAt >= EVERY_MILLIS) {
+/**
+ * Resolves with `{ problems }`, and `result` or `failure`. It costs more than the `cluster` status, so it is read less often,
+ * unless that has changed.
+ */
+export function application(cluster) {
+  const health = JSON.stringify([cluster.leader, cluster.absence, cluster.members.map(member => [member.condition, member.alarms])]);
+  if (performance.now() - readAt >= EVERY_MILLIS || health !== readFor) {
     readAt = performance.now();
-    latest = admin("application").catch(failure => ({ failure }));
+    readFor = health;
+    latest = admin("application").then(({ result }) => ({ result, problems: result.problems }), onlyProblems);
   }
   return latest;
 }
+
+/** A member that has stopped cannot count recipes, but lists why it has stopped. */
+const onlyProblems = failure =>
+  admin("problems").then(({ result }) => ({ failure, problems: result.items }), () => ({ failure, problems: [] }));
 
 /** Makes the next call of `application` read again. */
 export function expireApplication() {
   readAt = -Infinity;
 }
 
-function sentence({ kind, namespace, name, recipeKind, description }, omitted) {
+function sentence({ kind, code, namespace, name, recipeKind, description, runbook }, omitted) {
   const view = VIEWS[kind];
   const text = description[0].toUpperCase() + description.slice(1);
+  const more = omitted > 0 && ` (and ${plural(omitted, "other")})`;
+  if (code !== kind) {
+    // No page has the details of a health problem, and they are too long for a headline.
+    const [summary, ...details] = text.split("; ");
+    return el("span", {}, summary, more, el("small", {}, [...details, `see ${runbook}`].join("; ")));
+  }
   const href = ["jobs", "partitions"].includes(view)
     ? withQuery(link(view), { namespace, filter: name })
     : withQuery(link(view, bytesOf(name)), { namespace, kind: recipeKind });
-  return el("span", {}, view ? el("a", { href }, text) : text, omitted > 0 && ` (and ${plural(omitted, "other")})`);
+  return el("span", {}, view ? el("a", { href }, text) : text, more);
 }
 
 function sentences({ problems }, severity) {
-  return [...new Set(problems.map(problem => problem.kind))].flatMap(kind => {
-    const all = problems.filter(problem => problem.kind === kind && problem.severity === severity);
+  return [...new Set(problems.map(problem => problem.code))].flatMap(code => {
+    const all = problems.filter(problem => problem.code === code && problem.severity === severity);
     return all.slice(0, SENTENCES_MAX).map((problem, index) => sentence(problem, index === SENTENCES_MAX - 1 ? all.length - SENTENCES_MAX : 0));
   });
 }
 
-export const applicationProblems = ({ result, failure }) =>
-  failure ? [`Cannot check the application: ${failure.message}`] : sentences(result, "WARNING");
+/** One sentence per warning, in the order of the list. */
+export const warnings = application => [
+  ...sentences(application, "WARNING"),
+  ...(application.failure ? [`Cannot check the application: ${application.failure.message}`] : []),
+];
 
-/** Information that does not change the headline's colour. */
-export const applicationNotes = ({ result }) => (result ? sentences(result, "INFO") : []);
+export const notes = application => sentences(application, "INFO");
 
 function tile({ view, title, fine, poor }, { count, isPartial, troubled }) {
   const calm = count === 0 ? "none" : isPartial && poor ? "not all checked" : fine;

@@ -2,13 +2,13 @@
 // viewed.
 
 import { session, state } from "./api.js";
-import { application, expireApplication } from "./application.js";
+import { application, expireApplication, warnings } from "./application.js";
 import { configurations } from "./configurations.js";
 import { jobs } from "./jobs.js";
 import { keys } from "./keys.js";
 import { leases } from "./leases.js";
 import { elections, locks } from "./locks.js";
-import { overview, problems } from "./overview.js";
+import { overview } from "./overview.js";
 import { partitions } from "./partitions.js";
 import { queues } from "./queues.js";
 import { parseLink } from "./text.js";
@@ -54,12 +54,12 @@ function route() {
 async function look() {
   if (!document.hidden) {
     try {
-      const [cluster, recipes] = await Promise.all([state(), application()]);
-      const now = { ...cluster, application: recipes };
+      const cluster = await state();
+      const now = { ...cluster, application: await application(cluster) };
       lastSeen = new Date();
       offline.hidden = true;
       document.querySelector("#cluster").textContent = now.cluster;
-      const count = problems(now).length;
+      const count = warnings(now.application).length;
       document.title = `${count > 0 ? `(${count}) ` : ""}${now.cluster} – Replistore`;
       views.overview.update(now);
     } catch (failure) {

@@ -1,28 +1,8 @@
 // The overview page: problems first, then the members, this member's metrics, and the store's totals.
 
-import { applicationNotes, applicationProblems, tiles } from "./application.js";
+import { notes, tiles, warnings } from "./application.js";
 import { chart } from "./charts.js";
 import { duration, el, number, plural, short, size } from "./text.js";
-
-const ALARMS = {
-  NO_SPACE: "Quota exceeded or disk full: puts are rejected until space is freed",
-  NO_BACKUP: "The last backup failed or is overdue",
-  CERTIFICATE_EXPIRING: "A TLS certificate expires soon",
-  CERTIFICATE_EXPIRED: "A TLS certificate has expired: new connections fail",
-  CORRUPT: "Members hold different data, and no majority agrees",
-  PEERS_MISSING: "Configured peers are not members of this cluster",
-  TOO_MANY_LEASES: "Leases and keys with a TTL are filling the heap",
-  LOW_DISK_SPACE: "The data volume is running out of space",
-  DUPLICATE_NAME: "Two instances have the same member name",
-  SLOW_DISK: "The disk is slow",
-  SLOW_NETWORK: "Other members respond late, as with packet loss",
-  DUTY_OVERDUE: "Background work, such as a compaction, is overdue",
-  RECIPE_BLOCKED: "A recipe of the application cannot work",
-  CONFIG_REJECTED: "The application rejects a stored configuration",
-  CLUSTER_ID_MISMATCH: "Another cluster with this name is running",
-  DATA_UNVERIFIED: "The corruption check of a member is overdue",
-  DATA_SET_ASIDE: "A member keeps replaced data that the cluster may lack, or has found backups of an earlier cluster",
-};
 
 const CONDITIONS = {
   healthy: "Healthy",
@@ -32,63 +12,21 @@ const CONDITIONS = {
   unreachable: "Unreachable",
 };
 
-/** Ignores the alarms of unreachable members, which may be stale. */
-const alarms = state =>
-  new Set(state.members.filter(member => member.condition !== "unreachable").flatMap(member => member.alarms));
-
-/** One sentence per problem, most severe first. */
-export const problems = state => [...clusterProblems(state), ...applicationProblems(state.application)];
-
-function clusterProblems(state) {
-  const found = [];
-  if (!state.leader) {
-    found.push("No leader: writes are unavailable", state.absence ?? "Cause unknown");
-  }
-  for (const member of state.members) {
-    if (member.condition !== "healthy") {
-      found.push(`${member.name} ${predicate(member, state)}`);
-    }
-  }
-  return [...found, ...[...alarms(state)].map(alarm => describe(alarm, state))];
-}
-
-/** Each member has certificates of its own, so those alarms name the members. */
-function describe(alarm, state) {
-  const text = ALARMS[alarm] ?? alarm;
-  const names = state.members.filter(member => member.alarms.includes(alarm)).map(member => member.name);
-  return alarm.startsWith("CERTIFICATE") ? `${text} (${names.join(", ")})` : text;
-}
-
-function predicate(member, state) {
-  switch (member.condition) {
-    case "unreachable":
-      if (member.name === state.self) {
-        return `is disconnected: ${member.error}`;
-      }
-      return member.silentMillis === undefined
-        ? "is unreachable"
-        : `has been unreachable for ${duration(member.silentMillis / 1000)}`;
-    case "stopped":
-      return `has stopped${member.error ? `: ${member.error}` : ""}`;
-    case "stalled":
-      return `is stalled, ${plural(member.lag, "log entry", "log entries")} behind`;
-    default:
-      return member.lag > 0 ? `is ${plural(member.lag, "log entry", "log entries")} behind` : "is catching up";
-  }
-}
+const isListed = (state, code) => state.application.problems.some(problem => problem.code === code);
 
 function headline(state) {
-  const [worst, ...others] = problems(state);
-  const isCritical = !state.leader || state.members.some(member => member.condition === "stopped");
-  const level = !worst ? "good" : isCritical ? "bad" : "poor";
+  const [worst, ...others] = warnings(state.application);
   const count = state.members.length;
-  const healthy = `${number(count)} of ${plural(count, "member")} healthy`;
-  const notes = [...applicationNotes(state.application), ...(worst && clusterProblems(state).length === 0 ? [healthy] : [])];
+  const healthy = state.members.filter(member => member.condition === "healthy").length;
+  const summary = `${number(healthy)} of ${plural(count, "member")} healthy`;
+  const isDown = !state.leader || isListed(state, "MEMBER_STOPPED");
+  const level = worst && isDown ? "bad" : worst || isDown || healthy < count ? "poor" : "good";
+  const remarks = [...notes(state.application), ...(worst && !isDown ? [summary] : [])];
   return el(
     "section",
     { class: `headline ${level}` },
-    el("h1", {}, worst ?? healthy),
-    el("ul", {}, others.map(text => el("li", {}, text)), notes.map(text => el("li", { class: "note" }, text))),
+    el("h1", {}, worst ?? summary),
+    el("ul", {}, others.map(text => el("li", {}, text)), remarks.map(text => el("li", { class: "note" }, text))),
   );
 }
 
@@ -152,7 +90,7 @@ function backup(state, newest) {
   }
   if (status || newest) {
     const note = state.leader ? `made by the leader, ${state.leader}` : "paused until there is a leader";
-    return [newest ? ago(newest) : "Unknown", note, !state.leader || alarms(state).has("NO_BACKUP")];
+    return [newest ? ago(newest) : "Unknown", note, !state.leader || isListed(state, "NO_BACKUP")];
   }
   return state.lastSnapshot
     ? [ago(state.lastSnapshot), "snapshot downloaded from this member"]
@@ -175,7 +113,7 @@ function facts({ store, ...state }, newest) {
         "Quota",
         store.quotaBytes === 0 ? "None" : size(store.quotaBytes),
         store.quotaBytes > 0 && `${share < 1 ? "< 1" : number(Math.round(share))} % used`,
-        state.application.result?.problems.some(problem => problem.kind === "QUOTA_FILLING"),
+        isListed(state, "QUOTA_FILLING"),
       ),
       fact("Revision", number(store.revision), `history from revision ${number(store.oldestRevision ?? 1)}`),
       fact("Leases", number(store.leases)),

@@ -9,20 +9,16 @@ import io.replistore.api.admin.DeadItem;
 import io.replistore.api.admin.LockKind;
 import io.replistore.api.admin.LockStatus;
 import io.replistore.api.admin.Page;
-import io.replistore.api.admin.PageOptions;
-import io.replistore.api.admin.PartitionGroupStatus;
 import io.replistore.api.admin.QueueKind;
-import io.replistore.api.admin.QueueStatus;
 import io.replistore.api.config.ConfigValues;
 import io.replistore.api.config.ConfigVersion;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/** The views of {@link Admin}. */
+/** The views of {@link Admin}. They mask no recipe's name, because the overview shows those too. */
 final class AdminViews {
   static final List<LockKind> LOCKS =
       List.of(LockKind.LOCK, LockKind.READ_WRITE_LOCK, LockKind.SEMAPHORE);
@@ -53,7 +49,6 @@ final class AdminViews {
 
   private AdminViews() {}
 
-  /** Masks no names, because the overview has the same ones. */
   private static Map<String, Object> problems(Caller caller, Parameters request) {
     return Map.of("items", caller.admin().problems().stream().map(Attention::json).toList());
   }
@@ -63,8 +58,8 @@ final class AdminViews {
     Page<LockStatus> page =
         request.optional("name").isPresent()
             ? new Page<>(named(caller.admin(), kinds, request.text("name")), Optional.empty())
-            : page(caller, request, kinds, caller.admin()::locks, LockStatus::name);
-    return withNames(caller, request, page, RecipeJson::lock);
+            : Pages.read(request, kinds, caller.admin()::locks);
+    return withValues(caller, page, RecipeJson::lock);
   }
 
   static List<LockStatus> named(Admin admin, List<LockKind> kinds, String name) {
@@ -76,25 +71,14 @@ final class AdminViews {
   }
 
   private static Map<String, Object> partitions(Caller caller, Parameters request) {
-    return withNames(
-        caller,
-        request,
-        page(
-            caller,
-            request,
-            List.of(caller.admin()),
-            Admin::partitionGroups,
-            PartitionGroupStatus::name),
-        RecipeJson::group);
+    return withValues(
+        caller, Pages.read(request, caller.admin()::partitionGroups), RecipeJson::group);
   }
 
   private static Map<String, Object> queues(Caller caller, Parameters request) {
     List<QueueKind> kinds = request.kinds(List.of(QueueKind.values()));
-    return withNames(
-        caller,
-        request,
-        page(caller, request, kinds, caller.admin()::queues, QueueStatus::name),
-        RecipeJson::queue);
+    return withValues(
+        caller, Pages.read(request, kinds, caller.admin()::queues), RecipeJson::queue);
   }
 
   private static Map<String, Object> claims(Caller caller, Parameters request) {
@@ -112,14 +96,31 @@ final class AdminViews {
 
   private static Map<String, Object> configurations(Caller caller, Parameters request) {
     Page<ConfigStatus> page =
-        page(
-            caller,
-            request,
-            List.of(caller.admin()),
-            Admin::configurations,
-            one -> one.prefix().utf8());
-    return withNames(
-        caller, request, page, (status, names) -> RecipeJson.configuration(status, caller, names));
+        caller.mask().isShown()
+            ? Pages.read(request, caller.admin()::configurations)
+            : maskedConfigurations(caller.admin(), request);
+    return withValues(
+        caller, page, status -> RecipeJson.configuration(status, caller, names(caller, request)));
+  }
+
+  /** A match of any other prefix would reveal a key letter by letter. */
+  private static Page<ConfigStatus> maskedConfigurations(Admin admin, Parameters request) {
+    if (!request.hasPartialPrefix()) {
+      return Pages.readMasked(request, admin::configurations);
+    }
+    String prefix = request.text("prefix");
+    ConfigStatus whole =
+        configuration(admin, Bytes.utf8(prefix)).orElseThrow(() -> partialPrefix(prefix));
+    return new Page<>(List.of(whole), Optional.empty());
+  }
+
+  private static Rejection partialPrefix(String prefix) {
+    return new Rejection(
+        Rejection.FORBIDDEN,
+        "the prefix '"
+            + prefix
+            + "' must end with a slash while keys are masked; add one, or set "
+            + AdminAccess.SHOW_VALUES);
   }
 
   static Optional<ConfigStatus> configuration(Admin admin, Bytes prefix) {
@@ -185,45 +186,14 @@ final class AdminViews {
     String prefix = request.optional("prefix").orElse("");
     if (!caller.mask().isShown() && request.hasPartialPrefix()) {
       // The totals would reveal a key letter by letter.
-      throw new Rejection(
-          Rejection.FORBIDDEN,
-          "the prefix '"
-              + prefix
-              + "' must end with a slash while keys are masked; add one, or set "
-              + AdminAccess.SHOW_VALUES);
+      throw partialPrefix(prefix);
     }
     return marked(
         caller, RecipeJson.usage(caller.admin().usage(Bytes.utf8(prefix)), names(caller, request)));
   }
 
-  private static <K, T> Page<T> page(
-      Caller caller,
-      Parameters request,
-      List<K> kinds,
-      BiFunction<K, UnaryOperator<PageOptions>, Page<T>> list,
-      Function<T, String> name) {
-    return caller.mask().isShown()
-        ? Pages.read(request, kinds, list)
-        : Pages.readMasked(request, kinds, list, name);
-  }
-
   private static UnaryOperator<String> names(Caller caller, Parameters request) {
     return name -> caller.mask().name(name, request);
-  }
-
-  private static <T> Map<String, Object> withNames(
-      Caller caller,
-      Parameters request,
-      Page<T> page,
-      BiFunction<T, UnaryOperator<String>, Map<String, Object>> item) {
-    Map<String, Object> response =
-        withValues(caller, page, one -> item.apply(one, names(caller, request)));
-    if (!caller.mask().isShown() && request.hasPartialPrefix()) {
-      response.put(
-          "warning",
-          "names are masked, so a prefix without a final slash matches only a whole name");
-    }
-    return response;
   }
 
   private static <T> Map<String, Object> withValues(

@@ -3,10 +3,11 @@ package io.replistore.spring.internal.actuator;
 import io.replistore.api.admin.Problem;
 import io.replistore.api.admin.Problem.Kind;
 import io.replistore.api.admin.Problem.Severity;
+import io.replistore.api.internal.ProblemCheck;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -21,10 +22,10 @@ final class Attention {
   /** The overview's list. Scripts expect it to be empty for a healthy application. */
   static List<Map<String, Object>> of(List<Problem> problems) {
     List<Map<String, Object>> listed = new ArrayList<>();
-    Map<Kind, Integer> counts = new EnumMap<>(Kind.class);
+    Map<String, Integer> counts = new HashMap<>();
     for (Problem problem : problems) {
       if (!isRoutine(problem)) {
-        int count = counts.merge(problem.kind(), 1, Integer::sum);
+        int count = counts.merge(problem.code(), 1, Integer::sum);
         String more =
             count > PROBLEMS_MAX ? " (any further problems of this kind are omitted)" : "";
         if (count <= PROBLEMS_MAX + 1) {
@@ -42,7 +43,9 @@ final class Attention {
   private static boolean isRoutine(Problem problem) {
     return problem.severity() == Severity.INFO
         && problem.kind() != Kind.JOB_FAILED
-        && (problem.kind() != Kind.UNCHECKED || problem.name().equals("keys"));
+        && (problem.kind() != Kind.UNCHECKED
+            || ProblemCheck.isHealth(problem)
+            || problem.name().equals("keys"));
   }
 
   /** Has the same fields and values as the gateway's JSON, and {@code see}. */
@@ -54,11 +57,16 @@ final class Attention {
         .put("name", problem.name())
         .put("recipeKind", problem.recipeKind())
         .put("description", problem.description())
+        .put("code", problem.code())
+        .put("runbook", problem.runbook())
         .put("see", see(problem))
         .toMap();
   }
 
   private static String see(Problem problem) {
+    if (ProblemCheck.isHealth(problem)) {
+      return "problems";
+    }
     String name = URLEncoder.encode(problem.name(), StandardCharsets.UTF_8);
     String queue = "?name=" + name + "&kind=" + problem.recipeKind().toLowerCase(Locale.ROOT);
     String path =

@@ -54,8 +54,7 @@ final class Overview {
       state.put("error", StoreException.describe(e));
       failed(e);
     }
-    state.put(
-        "queues", queues().stream().map(queue -> RecipeJson.queue(queue, name -> name)).toList());
+    state.put("queues", queues().stream().map(RecipeJson::queue).toList());
     List<Problem> problems = new ArrayList<>();
     if (outage == null) {
       problems.addAll(admin.problems());

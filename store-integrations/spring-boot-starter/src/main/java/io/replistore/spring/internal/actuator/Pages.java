@@ -44,14 +44,11 @@ final class Pages {
   }
 
   /**
-   * As {@link #read}, for a caller that may not see names. The cursor is a position, and a prefix
-   * matches only whole segments, because either would let the caller find a name letter by letter.
+   * As {@link #read}, for a caller that may not see keys. The cursor is a position, because a key
+   * in it would reveal that key.
    */
-  static <K, T> Page<T> readMasked(
-      Parameters request,
-      List<K> kinds,
-      BiFunction<K, UnaryOperator<PageOptions>, Page<T>> list,
-      Function<T, String> name) {
+  static <T> Page<T> readMasked(
+      Parameters request, Function<UnaryOperator<PageOptions>, Page<T>> list) {
     PageOptions options = options(request);
     String after = request.optional("after").orElse("0");
     if (!after.matches("[0-9]{1,9}")) {
@@ -61,24 +58,19 @@ final class Pages {
     int end = start + options.limit();
     List<T> items = new ArrayList<>();
     int position = 0;
-    for (K kind : kinds) {
-      Optional<String> next = Optional.of("");
-      while (next.isPresent()) {
-        String cursor = next.get();
-        Page<T> page = list.apply(kind, o -> o.prefix(options.prefix()).after(cursor));
-        for (T item : page.items()) {
-          if (request.hasPartialPrefix() && !name.apply(item).equals(options.prefix())) {
-            continue;
-          }
-          if (position == end) {
-            return new Page<>(items, Optional.of(Integer.toString(end)));
-          }
-          if (position++ >= start) {
-            items.add(item);
-          }
+    Optional<String> next = Optional.of("");
+    while (next.isPresent()) {
+      String cursor = next.get();
+      Page<T> page = list.apply(o -> o.prefix(options.prefix()).after(cursor));
+      for (T item : page.items()) {
+        if (position == end) {
+          return new Page<>(items, Optional.of(Integer.toString(end)));
         }
-        next = page.next();
+        if (position++ >= start) {
+          items.add(item);
+        }
       }
+      next = page.next();
     }
     return new Page<>(items, Optional.empty());
   }

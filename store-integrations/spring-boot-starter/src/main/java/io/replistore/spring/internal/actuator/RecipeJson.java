@@ -19,13 +19,13 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/** The records of {@link Admin} as JSON objects. {@code names} masks keys and recipe names. */
+/** The records of {@link Admin} as JSON objects. {@code names} masks keys. */
 final class RecipeJson {
   private RecipeJson() {}
 
-  static Map<String, Object> lock(LockStatus lock, UnaryOperator<String> names) {
+  static Map<String, Object> lock(LockStatus lock) {
     return new Fields()
-        .put("name", names.apply(lock.name()))
+        .put("name", lock.name())
         .put("kind", Fields.text(lock.kind()))
         .since(lock.heldFor())
         .age("heldFor", lock.heldFor())
@@ -45,9 +45,9 @@ final class RecipeJson {
         .toMap();
   }
 
-  static Map<String, Object> group(PartitionGroupStatus group, UnaryOperator<String> names) {
+  static Map<String, Object> group(PartitionGroupStatus group) {
     return new Fields()
-        .put("name", names.apply(group.name()))
+        .put("name", group.name())
         .put("count", group.count())
         .put("unowned", group.unowned())
         .put("participants", group.participants())
@@ -95,9 +95,9 @@ final class RecipeJson {
         .toMap();
   }
 
-  static Map<String, Object> queue(QueueStatus queue, UnaryOperator<String> names) {
+  static Map<String, Object> queue(QueueStatus queue) {
     return new Fields()
-        .put("name", names.apply(queue.name()))
+        .put("name", queue.name())
         .put("kind", Fields.text(queue.kind()))
         .put("depth", queue.depth())
         .age("oldestAge", queue.oldestAge())

@@ -19,7 +19,7 @@ record ValueMask(Sanitizer sanitizer, boolean isShown, String namespace) {
         SanitizableData.SANITIZED_VALUE);
   }
 
-  /** Masks a key or the name of a recipe, unless the caller has sent it. */
+  /** Masks a key, unless the caller has sent it. */
   String name(String name, Parameters request) {
     boolean isSent =
         Stream.of("name", "prefix")

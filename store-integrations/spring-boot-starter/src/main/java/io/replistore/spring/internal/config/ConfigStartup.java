@@ -12,6 +12,7 @@ import io.replistore.api.config.ConfigView;
 import io.replistore.api.coordination.Coordination;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.api.internal.MemberStates;
 import io.replistore.core.engine.SnapshotProgress;
 import io.replistore.core.recipes.config.RequiredConfigReader;
 import io.replistore.core.recipes.config.StoreConfig;
@@ -179,9 +180,9 @@ final class ConfigStartup {
         String state = cluster.localHealth().state();
         boolean hasQuorum =
             switch (state) {
-              case "STOPPED", "REJECTED", "DISCONNECTED" -> false;
-              case "ELECTING", "FAILOVER" -> true;
-              case "REPAIRING" ->
+              case MemberStates.STOPPED, MemberStates.REJECTED, MemberStates.DISCONNECTED -> false;
+              case MemberStates.ELECTING, MemberStates.FAILOVER -> true;
+              case MemberStates.REPAIRING ->
                   cluster.leader().filter(one -> !one.equals(cluster.self())).isPresent();
               default -> cluster.leader().isPresent();
             };

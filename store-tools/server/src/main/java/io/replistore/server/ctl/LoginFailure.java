@@ -1,0 +1,83 @@
+package io.replistore.server.ctl;
+
+import io.replistore.api.internal.MemberStates;
+import io.replistore.api.internal.Runbook;
+import io.replistore.gateway.shaded.grpc.Status;
+import io.replistore.gateway.shaded.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** A login needs a quorum. This explains a failed one with the member's probes, which need none. */
+final class LoginFailure {
+  private static final Pattern READYZ = Pattern.compile("\\[-]\\w+ failed: (.+)");
+  private static final Pattern HEALTH = Pattern.compile("\"reason\":\"(RAFT NO LEADER)\"");
+  private static final Set<Status.Code> NO_FAULT_OF_THE_USER =
+      Set.of(
+          Status.Code.UNAVAILABLE,
+          Status.Code.DEADLINE_EXCEEDED,
+          Status.Code.INTERNAL,
+          Status.Code.UNKNOWN,
+          Status.Code.DATA_LOSS,
+          Status.Code.RESOURCE_EXHAUSTED);
+
+  private LoginFailure() {}
+
+  /** Returns {@code failure} itself unless the member reports that it cannot serve. */
+  static StatusRuntimeException explain(Endpoint endpoint, StatusRuntimeException failure) {
+    Status status = failure.getStatus();
+    if (!NO_FAULT_OF_THE_USER.contains(status.getCode())
+        || status.getCause() instanceof ConnectException) {
+      return failure;
+    }
+    HttpClient http = endpoint.httpClient();
+    // A member that is ready without a leader lets the first probe wait for a read.
+    return reason(http, endpoint, "/readyz/linearizable_read", READYZ)
+        .or(() -> reason(http, endpoint, "/health", HEALTH))
+        .map(
+            reason ->
+                Status.UNAVAILABLE
+                    .withDescription(
+                        "cannot log in, because %s cannot serve: %s. %s"
+                            .formatted(endpoint.address(), reason, nextStep(reason)))
+                    .withCause(new NotReadyException())
+                    .asRuntimeException())
+        .orElse(failure);
+  }
+
+  private static String nextStep(String reason) {
+    boolean isOwnFault =
+        Set.of(
+                MemberStates.STOPPED,
+                MemberStates.REPAIRING,
+                MemberStates.CATCHING_UP,
+                MemberStates.REJECTED,
+                MemberStates.DISCONNECTED)
+            .contains(reason.split(":", 2)[0]);
+    return isOwnFault
+        ? "Pass another member in --endpoints, and see " + Runbook.MEMBER
+        : "A login needs a quorum. Start the voters that are down; if their data is lost, see "
+            + Runbook.QUORUM;
+  }
+
+  private static Optional<String> reason(
+      HttpClient http, Endpoint endpoint, String path, Pattern reason) {
+    try {
+      HttpRequest request = endpoint.request(path).build();
+      Matcher found =
+          reason.matcher(http.send(request, HttpResponse.BodyHandlers.ofString()).body());
+      return found.find() ? Optional.of(found.group(1)) : Optional.empty();
+    } catch (IOException e) {
+      return Optional.empty(); // The failure of the login is reported instead.
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return Optional.empty();
+    }
+  }
+}
