@@ -37,10 +37,6 @@ final class OutcomeWindow {
     this.pages = new long[(sizeMax + PAGE_OUTCOMES - 1) / PAGE_OUTCOMES][];
   }
 
-  int size() {
-    return size;
-  }
-
   @Nullable RememberedOutcome get(RememberedOutcome.Id id) {
     // Numbers decrease along a chain. So after the first outcome that was removed, all others were
     // removed too.

@@ -13,6 +13,7 @@ import io.replistore.api.admin.PageOptions;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.AdminOutcome;
 import io.replistore.api.internal.MessageText;
 import io.replistore.api.kv.RangeOptions;
 import io.replistore.core.recipes.request.RecipeStore;
@@ -146,7 +147,7 @@ public record AdminScope(SessionSource sessions, AdminOptions options) {
           operation,
           subject,
           user,
-          result);
+          result instanceof AdminOutcome<?> outcome ? outcome.result() : result);
       return result;
     } catch (StoreException e) {
       log.warn(

@@ -14,6 +14,7 @@ import io.replistore.api.config.ConfigValues;
 import io.replistore.api.config.ConfigVersion;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.ResponseTooLargeException;
+import io.replistore.api.internal.AdminOutcome;
 import io.replistore.api.internal.MessageText;
 import io.replistore.api.kv.KeyValueStore;
 import io.replistore.api.kv.RangeResult;
@@ -154,11 +155,11 @@ public record ConfigAdmin(AdminScope scope) {
     return read(keys, keys.read(scope.store().kv(), "history", o -> o.serializable()));
   }
 
-  public Revision change(Bytes prefix, Revision seen, Consumer<ConfigEdit> edit) {
+  public AdminOutcome<Revision> change(Bytes prefix, Revision seen, Consumer<ConfigEdit> edit) {
     return operate("change", prefix, "", Optional.of(seen), editor -> editor.change(edit));
   }
 
-  public Revision revert(Bytes prefix, Revision revision, Optional<Revision> seen) {
+  public AdminOutcome<Revision> revert(Bytes prefix, Revision revision, Optional<Revision> seen) {
     return operate(
         "revert", prefix, " revision=" + revision.value(), seen, editor -> editor.revert(revision));
   }
@@ -167,12 +168,12 @@ public record ConfigAdmin(AdminScope scope) {
     operate("eraseHistory", prefix, "", Optional.of(seen), ConfigEditor::eraseHistory);
   }
 
-  private Revision operate(
+  private AdminOutcome<Revision> operate(
       String operation,
       Bytes prefix,
       String arguments,
       Optional<Revision> seen,
-      Function<ConfigEditor, Revision> action) {
+      Function<ConfigEditor, AdminOutcome<Revision>> action) {
     HistoryKeys keys = keysOf(prefix);
     return scope.logged(
         operation,

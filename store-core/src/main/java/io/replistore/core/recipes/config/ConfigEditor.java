@@ -9,6 +9,7 @@ import io.replistore.api.error.CompactedException;
 import io.replistore.api.error.ConflictException;
 import io.replistore.api.error.GuardFailedException;
 import io.replistore.api.error.InvalidArgumentException;
+import io.replistore.api.internal.AdminOutcome;
 import io.replistore.api.kv.KeyValueStore;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.RangeResult;
@@ -33,7 +34,7 @@ import java.util.stream.Stream;
  */
 record ConfigEditor(
     AdminScope scope, HistoryKeys keys, List<StoreConfig<?>> views, Optional<Revision> seen) {
-  Revision revert(Revision revision) {
+  AdminOutcome<Revision> revert(Revision revision) {
     return change(
         () -> keys.read(scope.store().kv(), "revert", o -> o),
         (history, change) ->
@@ -42,13 +43,14 @@ record ConfigEditor(
                 .forEach(edit -> change.edits.put(edit.name(), edit.after())));
   }
 
-  Revision change(Consumer<ConfigEdit> edit) {
+  AdminOutcome<Revision> change(Consumer<ConfigEdit> edit) {
     return change(
         () -> keys.readIfPermitted(scope.store().kv(), o -> o),
         (history, change) -> edit.accept(change));
   }
 
-  private Revision change(Supplier<List<KeyValue>> records, BiConsumer<ConfigHistory, Edits> edit) {
+  private AdminOutcome<Revision> change(
+      Supplier<List<KeyValue>> records, BiConsumer<ConfigHistory, Edits> edit) {
     if (views.isEmpty()) {
       throw new InvalidArgumentException(
           "prefix",
@@ -74,7 +76,9 @@ record ConfigEditor(
           }
           ConfigContent result = now.with(change.edits);
           views.forEach(view -> view.validate(result));
-          return change.edits.isEmpty() ? Optional.of(history.latest()) : commit(change);
+          return change.edits.isEmpty()
+              ? Optional.of(AdminOutcome.ofConfig(keys.prefix(), history.latest(), false))
+              : commit(change).map(made -> AdminOutcome.ofConfig(keys.prefix(), made, true));
         });
   }
 
@@ -108,8 +112,8 @@ record ConfigEditor(
     return groups;
   }
 
-  /** Returns the revision from which the history has no old values. */
-  Revision eraseHistory() {
+  /** The result is the revision from which the history has no old values. */
+  AdminOutcome<Revision> eraseHistory() {
     return retry(
         () -> {
           List<KeyValue> records = keys.read(scope.store().kv(), "eraseHistory", o -> o);
@@ -136,7 +140,9 @@ record ConfigEditor(
                           .toList())
                   .then(erasure(history, records))
                   .commit();
-          return Optional.of(result.revision()).filter(made -> result.succeeded());
+          return Optional.of(result.revision())
+              .filter(made -> result.succeeded())
+              .map(made -> AdminOutcome.ofConfig(keys.prefix(), made, true));
         });
   }
 
@@ -216,10 +222,10 @@ record ConfigEditor(
     }
   }
 
-  private Revision retry(Supplier<Optional<Revision>> attempt) {
+  private <T> T retry(Supplier<Optional<T>> attempt) {
     ConflictRetry retry = ConflictRetry.ofTransactions(LockSupport::parkNanos);
     for (int i = 0; i < ConflictRetry.ATTEMPTS_MAX; i++) {
-      Optional<Revision> made = attempt.get();
+      Optional<T> made = attempt.get();
       if (made.isPresent()) {
         return made.get();
       }

@@ -34,7 +34,7 @@ public final class RejectionText {
             .sorted(Comparator.comparingInt(String::length).reversed())
             .toList();
     for (String value : quoted) {
-      reason = reason.replace(value, "******");
+      reason = reason.replace(value, MessageText.MASK);
     }
     return of(reason);
   }

@@ -30,6 +30,7 @@ import io.replistore.api.config.ConfigVersion;
 import io.replistore.api.coordination.FencingToken;
 import io.replistore.api.error.RequestException;
 import io.replistore.api.error.StoreClosedException;
+import io.replistore.api.internal.AdminOutcome;
 import io.replistore.api.internal.NamespaceAdmins;
 import io.replistore.api.internal.ProblemCheck;
 import io.replistore.api.internal.job.JobDelays;
@@ -60,7 +61,8 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /** Passes each call to the package of its recipe, which alone knows its keys. */
-record StoreAdmin(ReplicatedStore store, AdminScope scope) implements Admin, ProblemCheck.Facts {
+record StoreAdmin(ReplicatedStore store, AdminScope scope)
+    implements Admin, ProblemCheck.Facts, AdminOutcome.ConfigWriter {
   /** The keys that are UTF-8, which a gateway's reserved keys are not. */
   private static final KeyRange ALL_KEYS =
       KeyRange.closedOpen(Bytes.of((byte) 0), Bytes.of((byte) 0xff));
@@ -270,12 +272,18 @@ record StoreAdmin(ReplicatedStore store, AdminScope scope) implements Admin, Pro
 
   @Override
   public Revision revert(Bytes prefix, Revision revision) {
-    return new ConfigAdmin(scope).revert(prefix, revision, Optional.empty());
+    return revertValues(prefix, revision, Optional.empty()).result();
   }
 
   @Override
   public Revision revert(Bytes prefix, Revision revision, Revision seen) {
-    return new ConfigAdmin(scope).revert(prefix, revision, Optional.of(seen));
+    return revertValues(prefix, revision, Optional.of(seen)).result();
+  }
+
+  @Override
+  public AdminOutcome<Revision> revertValues(
+      Bytes prefix, Revision version, Optional<Revision> seen) {
+    return new ConfigAdmin(scope).revert(prefix, version, seen);
   }
 
   @Override
@@ -295,6 +303,12 @@ record StoreAdmin(ReplicatedStore store, AdminScope scope) implements Admin, Pro
 
   @Override
   public Revision change(Bytes prefix, Revision seen, Consumer<ConfigEdit> edit) {
+    return changeValues(prefix, seen, edit).result();
+  }
+
+  @Override
+  public AdminOutcome<Revision> changeValues(
+      Bytes prefix, Revision seen, Consumer<ConfigEdit> edit) {
     return new ConfigAdmin(scope).change(prefix, seen, edit);
   }
 

@@ -1,5 +1,7 @@
 package io.replistore.gateway.console;
 
+import static io.replistore.api.internal.MessageText.MASK;
+
 import io.replistore.api.Bytes;
 import io.replistore.api.Revision;
 import io.replistore.api.admin.ConfigChange;
@@ -27,9 +29,6 @@ import java.util.stream.Stream;
  * strings, because JavaScript's numbers have only 53 bits.
  */
 public final class AdminJson {
-  /** Replaces a value. It is not valid Base64, so no value looks like it. */
-  private static final String MASK = "******";
-
   private static final Gson PLAIN = plain();
   private static final Gson REVEALED =
       PLAIN

@@ -13,6 +13,8 @@ import io.replistore.api.error.GuardFailedException;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.RequestException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.AdminOutcome;
+import io.replistore.api.internal.AdminOutcome.ConfigWriter;
 import io.replistore.api.internal.SettingText;
 import io.replistore.gateway.console.AdminJson;
 import io.replistore.gateway.console.ApplicationOverview;
@@ -22,10 +24,12 @@ import io.replistore.gateway.service.Caller;
 import io.replistore.gateway.shaded.grpc.Status;
 import io.replistore.gateway.translate.ErrorMapping;
 import io.replistore.gateway.translate.Outcomes;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -58,19 +62,23 @@ public final class AdminPages {
 
   private static final Map<String, Route> OPERATIONS =
       Map.ofEntries(
-          entry(
-              "release",
-              (admin, q) ->
-                  admin.release(q.lockKind(), q.text("name"), new FencingToken(q.number("token")))),
+          entry("release", AdminPages::release),
           entry("rerun", AdminPages::rerun),
+          entry("dismiss", AdminPages::dismiss),
           entry(
-              "dismiss",
-              (admin, q) -> admin.dismiss(q.text("job"), q.time("first"), q.time("last"))),
-          entry("dismiss-job", (admin, q) -> admin.dismissJob(q.text("job"))),
+              "dismiss-job",
+              (admin, q) ->
+                  AdminOutcome.ofDismissJob(admin.dismissJob(q.text("job")), q.text("job"))),
           entry(
-              "redrive", (admin, q) -> admin.redrive(q.queueKind(), q.text("name"), q.texts("id"))),
+              "redrive",
+              (admin, q) ->
+                  AdminOutcome.ofDeadLetters(
+                      admin.redrive(q.queueKind(), q.text("name"), q.texts("id")), q.text("name"))),
           entry(
-              "discard", (admin, q) -> admin.discard(q.queueKind(), q.text("name"), q.texts("id"))),
+              "discard",
+              (admin, q) ->
+                  AdminOutcome.ofDeadLetters(
+                      admin.discard(q.queueKind(), q.text("name"), q.texts("id")), q.text("name"))),
           entry("revert", AdminPages::revert));
 
   private static final Map<String, Route> CONFIG_CHANGES =
@@ -79,7 +87,11 @@ public final class AdminPages {
           entry(
               "revert",
               (admin, q) ->
-                  admin.revert(q.bytes("prefix"), q.revision("revision"), q.revision("seen"))),
+                  writer(admin)
+                      .revertValues(
+                          q.bytes("prefix"),
+                          q.revision("revision"),
+                          Optional.of(q.revision("seen")))),
           entry("erase-history", AdminPages::eraseHistory));
 
   private final AdminAccess access;
@@ -91,7 +103,7 @@ public final class AdminPages {
   }
 
   /** The warnings are a field beside the result, whose form scripts rely on. */
-  private record WithWarnings(Object result, List<String> warnings) {}
+  private record WithWarnings(AdminOutcome<?> outcome, List<String> warnings) {}
 
   public AdminPages(AdminAccess access, boolean hasOperations, boolean hasConfigChanges) {
     this.access = access;
@@ -99,13 +111,35 @@ public final class AdminPages {
     this.hasConfigChanges = hasConfigChanges;
   }
 
-  /** Returns whether one run was requested, or how many runs of a series were. */
+  private static Object release(Admin admin, ConsoleQuery query) {
+    String name = query.text("name");
+    long token = query.number("token");
+    return AdminOutcome.ofRelease(
+        admin.release(query.lockKind(), name, new FencingToken(token)), name, token);
+  }
+
+  private static Object dismiss(Admin admin, ConsoleQuery query) {
+    String job = query.text("job");
+    Instant first = query.time("first");
+    Instant last = query.time("last");
+    return AdminOutcome.ofDismiss(admin.dismiss(job, first, last), job, first, last);
+  }
+
+  /** Each success of an application's own {@link Admin} counts as a write. */
+  private static ConfigWriter writer(Admin admin) {
+    return ConfigWriter.of(admin, () -> Revision.ZERO);
+  }
+
+  /** The result is whether one run was requested, or how many runs of a series were. */
   private static Object rerun(Admin admin, ConsoleQuery query) {
     String job = query.text("job");
     if (query.optional("first").isEmpty() || !query.optional("due").isEmpty()) {
-      return admin.rerun(job, query.time("due"));
+      Instant due = query.time("due");
+      return AdminOutcome.ofRerun(admin.rerun(job, due), job, due);
     }
-    return admin.rerun(job, query.time("first"), query.time("last"));
+    Instant first = query.time("first");
+    Instant last = query.time("last");
+    return AdminOutcome.ofRerun(admin.rerun(job, first, last), job, first, last);
   }
 
   private static Object values(Admin admin, ConsoleQuery query) {
@@ -119,17 +153,20 @@ public final class AdminPages {
   private static Object change(Admin admin, ConsoleQuery query) {
     Bytes prefix = query.bytes("prefix");
     Set<String> names = new HashSet<>();
-    Revision made =
-        admin.change(prefix, query.revision("seen"), edit -> names.addAll(query.edit(edit)));
+    AdminOutcome<Revision> made =
+        writer(admin)
+            .changeValues(prefix, query.revision("seen"), edit -> names.addAll(query.edit(edit)));
     return new WithWarnings(made, SettingText.warnings(admin, prefix, names, name -> name));
   }
 
   private static Object revert(Admin admin, ConsoleQuery query) {
     Bytes prefix = query.bytes("prefix");
     Revision version = query.revision("revision");
-    return query.has("seen")
-        ? admin.revert(prefix, version, query.revision("seen"))
-        : admin.revert(prefix, version);
+    return writer(admin)
+        .revertValues(
+            prefix,
+            version,
+            query.has("seen") ? Optional.of(query.revision("seen")) : Optional.empty());
   }
 
   private static Object eraseHistory(Admin admin, ConsoleQuery query) {
@@ -180,11 +217,16 @@ public final class AdminPages {
     boolean reveals = query.revealsValues();
     return admin -> {
       Object result = route.call(admin, query);
-      Map<String, Object> body =
-          new HashMap<>(
-              result instanceof WithWarnings warned
-                  ? Map.of("result", warned.result(), "warnings", warned.warnings())
-                  : Map.of("result", result));
+      Map<String, Object> body = new HashMap<>();
+      if (result instanceof WithWarnings warned) {
+        body.put("warnings", warned.warnings());
+        result = warned.outcome();
+      }
+      if (result instanceof AdminOutcome<?> outcome) {
+        outcome.unchanged().ifPresent(reason -> body.put("unchanged", reason));
+        result = outcome.result();
+      }
+      body.put("result", result);
       body.put("hasOperations", hasOperations);
       body.put("hasConfigChanges", hasConfigChanges);
       return AdminJson.of(body, reveals);

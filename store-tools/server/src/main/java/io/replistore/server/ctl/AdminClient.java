@@ -1,5 +1,6 @@
 package io.replistore.server.ctl;
 
+import static io.replistore.api.internal.MessageText.MASK;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.replistore.api.admin.DeadItem;
@@ -31,7 +32,6 @@ import org.jspecify.annotations.Nullable;
 final class AdminClient {
   private static final Set<String> BASE64_FIELDS =
       Set.of("prefix", "value", "valueStart", "before", "after", "defaultValue", "effectiveValue");
-  private static final String MASK = "******";
 
   private final Endpoint endpoint;
   private final HttpClient http;

@@ -72,18 +72,20 @@ final class AdminCommands {
       @Parameters(paramLabel = "TOKEN") long token,
       @Option(names = "--kind", paramLabel = "KIND", description = KIND) @Nullable LockKind kind) {
     String lock = named("locks", LockKind.values(), name, kind);
-    operate(
-        "release",
-        lock + parameter("token", token),
-        "Released",
-        "no holder has the token " + token);
+    operate("release", lock + parameter("token", token), "Released");
   }
 
   @Command(description = "Lists scheduled jobs, with their series of missed and failed runs.")
   void jobs(
       @Parameters(paramLabel = "NAME", defaultValue = "", description = FILTER) String filter) {
+    JsonArray jobs = all("jobs", parameter("filter", filter));
+    if (jobs.isEmpty() && !filter.isEmpty()) {
+      all("jobs", "").asList().stream()
+          .filter(job -> names(job).stream().anyMatch(name -> name.startsWith(filter)))
+          .forEach(jobs::add);
+    }
     output.table(
-        all("jobs", parameter("filter", filter)),
+        jobs,
         "id lastRun=lastRun.outcome nextRun failedOn=lastFailure.instance failures=failures.outcome failures.count failures.first failures.last");
   }
 
@@ -92,11 +94,7 @@ final class AdminCommands {
       @Parameters(paramLabel = "JOB") String job,
       @Parameters(paramLabel = "FIRST") Instant first,
       @Parameters(paramLabel = "LAST", arity = "0..1") @Nullable Instant last) {
-    operate(
-        "rerun",
-        series(job, first, last),
-        "Runs requested: %s",
-        "the job has no such failed run, or it is being repeated");
+    operate("rerun", series(job, first, last), "Runs requested: %s");
   }
 
   @Command(description = "Gives up the missed and failed runs between two due times.")
@@ -104,20 +102,44 @@ final class AdminCommands {
       @Parameters(paramLabel = "JOB") String job,
       @Parameters(paramLabel = "FIRST") Instant first,
       @Parameters(paramLabel = "LAST", arity = "0..1") @Nullable Instant last) {
-    operate("dismiss", series(job, first, last), "Dismissed", "the job has no such failed run");
+    operate("dismiss", series(job, first, last), "Dismissed");
   }
 
   @Command(name = "dismiss-job", description = "Deletes the records of a removed job.")
   void dismissJob(@Parameters(paramLabel = "JOB") String job) {
-    operate(
-        "dismiss-job",
-        parameter("job", job),
-        "Dismissed",
-        "there is no such job, or a running instance has it");
+    operate("dismiss-job", parameter("job", jobId(job)), "Dismissed");
   }
 
-  private static String series(String job, Instant first, @Nullable Instant last) {
-    return parameter("job", job)
+  /** The ID of the job with that ID or name. The operation reports a job that does not exist. */
+  private String jobId(String job) {
+    if (job.startsWith("election:") || job.startsWith("group:")) {
+      return job;
+    }
+    List<String> ids =
+        all("jobs", "").asList().stream()
+            .filter(item -> names(item).contains(job))
+            .map(item -> text(item, "id"))
+            .toList();
+    if (ids.size() > 1) {
+      throw new CtlException(
+          "several jobs are named \""
+              + job
+              + "\"; pass one of these IDs: "
+              + ids.stream().map(Output::shellWord).collect(Collectors.joining(" ")));
+    }
+    return ids.isEmpty() ? job : ids.get(0);
+  }
+
+  /** A plain job's name is stored without colons, and its scope has the original. */
+  private static List<String> names(JsonElement job) {
+    String scope = text(job, "scope");
+    return scope.startsWith("job:")
+        ? List.of(text(job, "name"), scope.substring("job:".length()))
+        : List.of(text(job, "name"));
+  }
+
+  private String series(String job, Instant first, @Nullable Instant last) {
+    return parameter("job", jobId(job))
         + parameter("first", first)
         + parameter("last", last == null ? first : last);
   }
@@ -293,9 +315,9 @@ final class AdminCommands {
       @Parameters(paramLabel = "PREFIX") String prefix,
       @Parameters(paramLabel = "REVISION") long version,
       @Option(names = "--seen", paramLabel = "N", required = true, description = SEEN) long seen) {
-    JsonElement revision =
-        client.operate("revert", version(prefix, seen) + parameter("revision", version), "");
-    output.done(revision, "Reverted at revision " + revision.getAsString());
+    JsonObject response =
+        client.post("revert", version(prefix, seen) + parameter("revision", version), "");
+    output.doneWithWarnings(response, "Reverted at revision " + text(response, "result"));
   }
 
   @Command(
@@ -325,11 +347,16 @@ final class AdminCommands {
                 text(total, "historyBytes")));
   }
 
-  /** Runs an operation whose result is false or 0 if it has changed nothing. */
-  private void operate(String route, String query, String done, String otherwise) {
-    JsonElement result = client.operate(route, query, "");
-    if (Set.of("false", "0").contains(result.getAsString())) {
-      throw new CtlException(otherwise + "; nothing has changed");
+  /** Runs an operation that fails if it has changed nothing. */
+  private void operate(String route, String query, String done) {
+    JsonObject response = client.post(route, query, "");
+    JsonElement result = response.get("result");
+    if (response.has("unchanged")) {
+      throw new CtlException(text(response, "unchanged") + "; nothing has changed");
+    }
+    if (Set.of("false", "0")
+        .contains(result.getAsString())) { // A gateway of 0.6.0 sends no reason.
+      throw new CtlException("nothing has changed; read the view again");
     }
     output.done(result, done.formatted(result));
   }

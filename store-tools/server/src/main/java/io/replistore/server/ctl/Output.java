@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 /** Prints the result of an admin command, as a table or as JSON. */
 record Output(PrintStream out, PrintStream err, boolean isJson) {
   private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
+  private static final Pattern SHELL_WORD = Pattern.compile("[\\p{L}\\p{N}_@%+:,./-]+");
   private static final Set<String> SECONDS = Set.of("heldFor", "age", "oldestAge");
 
   /** A longer cell is printed in full, but does not widen the other rows. */
@@ -33,6 +34,16 @@ record Output(PrintStream out, PrintStream err, boolean isJson) {
                     .collect(Collectors.joining()));
   }
 
+  /** {@code text} as one word of a POSIX shell; control characters need Bash's or Zsh's quotes. */
+  static String shellWord(String text) {
+    if (SHELL_WORD.matcher(text).matches()) {
+      return text;
+    }
+    return UNPRINTABLE.matcher(text).find()
+        ? "$'" + printable(text.replace("\\", "\\\\").replace("'", "\\'")) + "'"
+        : "'" + text.replace("'", "'\\''") + "'";
+  }
+
   static JsonObject object(String field, JsonElement value) {
     JsonObject object = new JsonObject();
     object.add(field, value);
@@ -44,13 +55,22 @@ record Output(PrintStream out, PrintStream err, boolean isJson) {
     out.println(printable(isJson ? object("result", result).toString() : text));
   }
 
-  /** Also prints the warnings of {@code response}, apart from the text that scripts read. */
+  /**
+   * Also prints the warnings of {@code response}, and why nothing has changed, apart from the text
+   * that scripts read.
+   */
   void doneWithWarnings(JsonObject response, String text) {
     JsonObject json = object("result", response.get("result"));
     if (response.get("warnings") instanceof JsonArray warnings && !warnings.isEmpty()) {
       json.add("warnings", warnings);
     }
+    if (response.has("unchanged")) {
+      json.add("unchanged", response.get("unchanged"));
+    }
     out.println(printable(isJson ? json.toString() : text));
+    if (!isJson && json.has("unchanged")) {
+      err.println(printable("Nothing was written: " + json.get("unchanged").getAsString()));
+    }
     if (!isJson && json.get("warnings") instanceof JsonArray warnings) {
       warnings.forEach(warning -> err.println(printable("Warning: " + warning.getAsString())));
     }
@@ -121,6 +141,12 @@ record Output(PrintStream out, PrintStream err, boolean isJson) {
       return parts.stream().flatMap(part -> cell(part, path[1]).stream()).toList();
     }
     String text = value.isJsonPrimitive() ? value.getAsString() : value.toString();
+    // The name of a job's problem is the job's ID.
+    boolean isId =
+        path[0].equals("id") || (path[0].equals("name") && row.getAsJsonObject().has("severity"));
+    if (isId && !text.isEmpty()) {
+      return List.of(shellWord(text));
+    }
     return List.of(
         text.isEmpty() ? "\"\"" : printable(text) + (SECONDS.contains(path[0]) ? "s" : ""));
   }

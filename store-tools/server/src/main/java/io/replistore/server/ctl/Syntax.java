@@ -1,5 +1,7 @@
 package io.replistore.server.ctl;
 
+import static io.replistore.api.internal.MessageText.MASK;
+
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -21,7 +23,6 @@ import picocli.CommandLine.UnmatchedArgumentException;
 
 /** The commands and flags. As in etcdctl, a flag may precede its command. */
 final class Syntax {
-  private static final String MASK = "******";
   private static final List<String> SECRETS = List.of("--user", "--password");
   private static final List<String> CONNECTION =
       List.of("endpoints", "cacert", "cert", "key", "command-timeout", "user", "password");

@@ -156,6 +156,39 @@ class CtlAdminTest {
   }
 
   @Test
+  void job_isFoundByItsName_andItsIdIsQuotedForAShell() {
+    Schedule minutely = Schedule.every(Duration.ofMinutes(1));
+    ScheduledJob plain = store.coordination().schedule("eu:$it's", minutely, run -> {});
+    ScheduledJob whole = store.coordination().schedule("twin", minutely, run -> {});
+    ScheduledJob split =
+        store.coordination().schedule("twin", minutely, run -> {}, o -> o.partitions(1));
+    clock.advance(Duration.ofMinutes(1));
+    List.of(plain, whole, split).forEach(ScheduledJob::close);
+    clock.advance(Duration.ofMinutes(5));
+
+    String word = "'election:job:eu:$it'\\''s:eu_$it'\\''s'";
+    assertThat(run(0, "jobs eu:")).contains(word).doesNotContain("twin");
+    assertThat(run(0, "problems")).contains(word);
+    assertThat(run(1, "dismiss-job twin")).contains("election:job:twin:twin group:job:twin:twin");
+    run(0, "dismiss-job eu:$it's");
+    assertThat(run(1, "dismiss-job eu:$it's")).contains("does not exist", "nothing has changed");
+    assertThat(Output.shellWord("a'\n")).isEqualTo("$'a\\'\\u000a'");
+  }
+
+  @Test
+  void repeatedChangeOrRevert_succeeds_andReportsThatNothingWasWritten() {
+    store.coordination().config("/flags/", values -> values.integer("rate", 1));
+    run(0, "change /flags/ --put rate=2" + seen());
+    String good = first("history /flags/", "revision");
+    for (String command : List.of("change /flags/ --put rate=3", "revert /flags/ " + good)) {
+      String line = command + seen();
+      assertThat(json(line).keySet()).containsExactly("result");
+      assertThat(json(line).keySet()).containsExactly("result", "unchanged");
+      assertThat(run(0, line)).contains("Nothing was written: '/flags/' already has these values");
+    }
+  }
+
+  @Test
   void missedRuns_areRepeatedOrDismissed() {
     List<Instant> runs = new CopyOnWriteArrayList<>();
     Schedule nightly = Schedule.daily(LocalTime.of(2, 0), ZoneOffset.UTC);

@@ -7,6 +7,7 @@ import io.replistore.api.admin.LockStatus;
 import io.replistore.api.admin.Page;
 import io.replistore.api.admin.QueueKind;
 import io.replistore.api.coordination.FencingToken;
+import io.replistore.api.internal.AdminOutcome;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -74,7 +75,8 @@ final class AdminOperations {
             .toList();
     String now =
         holders.isEmpty() ? "it is not held" : "it is held by " + String.join(", ", holders);
-    throw unchanged("no holder of '" + name + "' has the token " + token + "; " + now);
+    throw unchanged(
+        AdminOutcome.ofRelease(false, name, token.value()).unchanged().orElseThrow() + "; " + now);
   }
 
   private static Map<String, Object> rerun(Caller caller, Parameters request) {
@@ -83,14 +85,9 @@ final class AdminOperations {
       return rerunSeries(caller.admin(), id, request);
     }
     Instant due = request.time("due");
-    if (!caller.admin().rerun(id, due)) {
-      throw unchanged(
-          "the job '"
-              + id
-              + "' has no missed or failed run due at "
-              + due
-              + ", or is already repeating it; send the id and lastFailure.due of GET jobs");
-    }
+    changed(
+        AdminOutcome.ofRerun(caller.admin().rerun(id, due), id, due),
+        "send the id and lastFailure.due of GET jobs");
     return Map.of("requested", true);
   }
 
@@ -100,19 +97,16 @@ final class AdminOperations {
     }
     Instant first = request.time("first");
     Instant last = request.time("last");
-    int runs = admin.rerun(id, first, last);
-    if (runs == 0) {
-      throw unchanged(
-          noFailures(id, first, last) + ", or is already repeating them; see failures of GET jobs");
-    }
+    int runs =
+        changed(
+            AdminOutcome.ofRerun(admin.rerun(id, first, last), id, first, last),
+            "see failures of GET jobs");
     return new Fields().put("requested", true).put("runs", runs).toMap();
   }
 
   private static Map<String, Object> dismissJob(Caller caller, Parameters request) {
     String id = request.text("id");
-    if (!caller.admin().dismissJob(id)) {
-      throw unchanged("the job '" + id + "' does not exist, or a running instance has it");
-    }
+    changed(AdminOutcome.ofDismissJob(caller.admin().dismissJob(id), id), "see GET jobs");
     return Map.of("dismissed", true);
   }
 
@@ -120,14 +114,10 @@ final class AdminOperations {
     String id = request.text("id");
     Instant first = request.time("first");
     Instant last = request.time("last");
-    if (!caller.admin().dismiss(id, first, last)) {
-      throw unchanged(noFailures(id, first, last) + "; see failures of GET jobs");
-    }
+    changed(
+        AdminOutcome.ofDismiss(caller.admin().dismiss(id, first, last), id, first, last),
+        "see failures of GET jobs");
     return Map.of("dismissed", true);
-  }
-
-  private static String noFailures(String id, Instant first, Instant last) {
-    return "the job '" + id + "' has no missed or failed runs due from " + first + " to " + last;
   }
 
   private static Map<String, Object> redrive(Caller caller, Parameters request) {
@@ -164,12 +154,7 @@ final class AdminOperations {
   }
 
   private static Fields removed(String result, String name, List<String> ids, int count) {
-    if (count == 0) {
-      throw unchanged(
-          "the queue '"
-              + name
-              + "' has no such dead letters, or a consumer has claimed them; see GET dead-letters");
-    }
+    changed(AdminOutcome.ofDeadLetters(count, name), "see GET dead-letters");
     return new Fields().put(result, count).put("skipped", ids.size() - count);
   }
 
@@ -186,6 +171,14 @@ final class AdminOperations {
       throw request.invalid("ids cannot be combined with limit, prefix or after");
     }
     return false;
+  }
+
+  /** Returns the result, or rejects the request if nothing has changed. */
+  static <T> T changed(AdminOutcome<T> outcome, String remedy) {
+    if (outcome.unchanged().isPresent()) {
+      throw unchanged(outcome.unchanged().get() + "; " + remedy);
+    }
+    return outcome.result();
   }
 
   static Rejection unchanged(String reason) {

@@ -5,6 +5,8 @@ import io.replistore.api.Revision;
 import io.replistore.api.config.ConfigEdit;
 import io.replistore.api.error.ConfigRejectedException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.AdminOutcome;
+import io.replistore.api.internal.AdminOutcome.ConfigWriter;
 import io.replistore.api.internal.SettingText;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -12,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /** The operations on a configuration. */
 final class ConfigOperations {
@@ -48,10 +50,9 @@ final class ConfigOperations {
         Map.of(),
         "the values of revision " + version,
         "choose another of GET history",
-        () ->
-            request.optional("seen").isPresent()
-                ? caller.admin().revert(prefix, version, request.revision("seen"))
-                : caller.admin().revert(prefix, version));
+        writer ->
+            writer.revertValues(
+                prefix, version, request.optional("seen").map(any -> request.revision("seen"))));
   }
 
   private static Map<String, Object> change(Caller caller, Parameters request) {
@@ -76,7 +77,7 @@ final class ConfigOperations {
                 puts,
                 "these values",
                 "correct them",
-                () -> caller.admin().change(prefix, seen, edits)));
+                writer -> writer.changeValues(prefix, seen, edits)));
     Set<String> sent = new HashSet<>(deletes);
     sent.addAll(puts.keySet());
     List<String> warnings =
@@ -121,14 +122,11 @@ final class ConfigOperations {
       Map<String, String> puts,
       String values,
       String remedy,
-      Supplier<Revision> write) {
-    Revision before = caller.kv().get(prefix).revision();
+      Function<ConfigWriter, AdminOutcome<Revision>> write) {
+    ConfigWriter writer = ConfigWriter.of(caller.admin(), () -> caller.kv().get(prefix).revision());
     try {
-      Revision after = write.get();
-      if (!after.isAfter(before)) {
-        throw AdminOperations.unchanged("'" + prefix.utf8() + "' already has " + values);
-      }
-      return Map.of("revision", after.value());
+      return Map.of(
+          "revision", AdminOperations.changed(write.apply(writer), "see GET values").value());
     } catch (ConfigRejectedException e) {
       throw AdminOperations.unchanged(
           "this instance rejects "

@@ -1,5 +1,6 @@
 package io.replistore.spring.internal.config;
 
+import io.replistore.api.internal.MessageText;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -82,6 +83,6 @@ final class BoundValues implements PlaceholdersResolver {
     return values.stream()
         .filter(value -> value.length() >= MASKED_LENGTH_MIN)
         .sorted(Comparator.comparing(String::length).reversed())
-        .reduce(message, (text, value) -> text.replace(value, "******"));
+        .reduce(message, (text, value) -> text.replace(value, MessageText.MASK));
   }
 }

@@ -1,5 +1,6 @@
 package io.replistore.spring.internal.config;
 
+import io.replistore.api.internal.MessageText;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,7 +17,7 @@ import org.springframework.core.env.PropertySource;
 /** Looks up a name in some property sources, by the rules of Spring's binder and placeholders. */
 final class SourceLookup {
   /** Stands for a value that exists, but is not shown. */
-  static final String HIDDEN = "******";
+  static final String HIDDEN = MessageText.MASK;
 
   private final List<PropertySource<?>> sources;
   private final List<ConfigurationPropertySource> adapted;
