@@ -35,7 +35,7 @@ class EndpointTlsTest {
             "-----BEGIN CERTIFICATE----- \n" + body + " \n-----END CERTIFICATE----- \n");
 
     try (Endpoint endpoint = open(Map.of("cacert", file.toString()))) {
-      assertThat(endpoint.sslContext()).isNotNull();
+      assertThat(endpoint.httpClient().sslContext()).isNotNull();
     }
   }
 
