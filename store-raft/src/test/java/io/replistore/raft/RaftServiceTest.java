@@ -48,6 +48,7 @@ class RaftServiceTest {
     "replistore.gateway.console=true, needs io.replistore:store-gateway",
     "replistore.gateway.console=true replistore.gateway.tls.certificate=x, tls.private-key",
     "replistore.gateway.console=true replistore.gateway.root-password-file=hunter2, NoSuchFile",
+    "replistore.gateway.console=true replistore.gateway.root-password-file=~hunter2, plain path",
     "replistore.gateway.console=true replistore.gateway.root-password-file=ROOT/orders.properties,"
         + " several lines"
   })

@@ -45,6 +45,11 @@ class SettingsFileTest {
         PEERS + A + "\n  " + B,
         PEERS + "\n  " + A + ",\n  " + B,
         "replistore:\n  peers: " + A + "," + B,
+        PEERS + A + ",\n  " + B + " # the second",
+        PEERS + A + "\n," + B,
+        "replistore.peers:\n  a: 127.0.0.1:1\n  b: 127.0.0.1:2",
+        "\nreplistore: {peers: \"" + A + "," + B + "\"}",
+        "\n  export replistore.peers.b=127.0.0.1:2",
         "[replistore]\npeers = " + A + "," + B,
         "#!/bin/sh\n  export REPLISTORE_PEERS=" + A + "," + B,
         "replistore.zone=eu\\\n" + PEERS + A + "," + B

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 record SettingsFile(Properties properties, SettingsLines lines) {
   private static final int BYTES_MAX = 4 << 20;
   private static final String PATH =
-      "(?im)^\\h*+(replistore[\\w.-]*(?:directory|from|certificate|key|ca))\\h*[=:]\\h*+";
+      "(?im)^\\h*+(replistore[\\w.-]*(?:directory|from|certificate|key|ca|file))\\h*[=:]\\h*+";
 
   /** {@link Properties} would drop the backslashes, and a member would start in a new directory. */
   private static final Pattern WINDOWS_PATH =
@@ -67,7 +67,9 @@ record SettingsFile(Properties properties, SettingsLines lines) {
     if (path.find()) {
       throw new InvalidConfigException(
           path.group(1),
-          Options.has(path.group(1), Format.PATH) ? path.group(2) : Typos.HIDDEN,
+          Options.has(path.group(1), Format.PATH) && !SettingsReader.mayBePassword(path.group(1))
+              ? path.group(2)
+              : Typos.HIDDEN,
           (lines.placeOf(path.group(1))
                   + " has a backslash, which is an escape in a properties file; write / or \\\\")
               .strip());
@@ -78,6 +80,7 @@ record SettingsFile(Properties properties, SettingsLines lines) {
       String literal = properties.getProperty(name, "");
       // A later line may have replaced the value.
       if (Options.has(name, Format.PATH)
+          && !SettingsReader.mayBePassword(name)
           && literal.equals(load(dotted.group()).getProperty(name))) {
         String meant = load(dotted.group().replaceAll(SEPARATOR, "/")).getProperty(name, "");
         properties.setProperty(

@@ -14,6 +14,8 @@ import java.util.regex.Pattern;
  * could bootstrap a second cluster beside the one that the first has been running alone.
  */
 final class SettingsLines {
+  private static final String NO_SECTIONS =
+      "a properties file has no sections as in YAML; write replistore.NAME=VALUE";
   private static final String NAME = "(replistore[._][\\w.-]+)";
   private static final Pattern OWN = Pattern.compile("(?i)\\P{ASCII}*+" + NAME);
   private static final Pattern ASSIGNMENT = Pattern.compile("(?i)" + NAME + "\\h*+=");
@@ -24,12 +26,14 @@ final class SettingsLines {
 
   private static final Pattern SECTION =
       Pattern.compile("(?i)(?:\"?replistore\"?\\h*+:\\h*+\\{?|\\[replistore])\\h*+(?:#.*)?");
+  private static final Pattern INLINE_SECTION =
+      Pattern.compile("(?i)\\{?\\h*+\"?replistore\"?\\h*+:\\h*+\\{.*?\\b(peers|join|discover)\\b");
   private static final Pattern ENTRY = Pattern.compile("\"?([\\w.-]++)\"?\\h*+[:=]");
 
   /** The start of a further item; the group is a member's name. */
   private static final Pattern ITEM =
       Pattern.compile(
-          "[-,\\h\"]*+(?:([\\w.-]++)=)?(?:\\w++://)?(?:[\\w.-]++|\\[[\\w:.%]++]):\\d++[\"\\h]*+(?:[,\\\\].*)?");
+          "[-,\\h\"]*+(?:([\\w.-]++)(?:=|:\\h++))?(?:\\w++://)?(?:[\\w.-]++|\\[[\\w:.%]++]):\\d++[\"\\h]*+(?:[,#\\\\].*)?");
 
   private final String file;
   private final List<String> lines;
@@ -48,15 +52,17 @@ final class SettingsLines {
       Matcher own = OWN.matcher(line);
       Matcher prefixed = PREFIXED.matcher(line);
       Matcher entry = ENTRY.matcher(line);
+      Matcher inline = INLINE_SECTION.matcher(line);
       if (own.lookingAt()) {
         i = property(own.group(1), i);
       } else if (prefixed.lookingAt()) {
         skip(prefixed.group(1), i, "start it with the name, or with an unindented \"export \"");
+      } else if (inline.lookingAt()) {
+        skip(Options.PREFIX + inline.group(1), i, NO_SECTIONS);
       } else if (SECTION.matcher(line).matches()) {
         section = i;
       } else if (section >= 0 && isIn(section, i) && entry.lookingAt()) {
-        String name = Options.PREFIX + entry.group(1);
-        skip(name, i, "a properties file has no sections as in YAML; write replistore.NAME=VALUE");
+        skip(Options.PREFIX + entry.group(1), i, NO_SECTIONS);
       } else if (section >= 0 && !isIn(section, i)) {
         section = -1;
       }
@@ -100,7 +106,8 @@ final class SettingsLines {
     if (!item.matches() || OWN.matcher(lines.get(next).strip()).lookingAt()) {
       return false;
     }
-    boolean isOpen = lines.get(last).strip().matches(".*[,\\\\=:]");
+    boolean isOpen =
+        lines.get(last).strip().matches(".*[,\\\\=:]") || lines.get(next).strip().startsWith(",");
     boolean isIndented = indentation(next) > indentation(first);
     boolean isPlainName = item.group(1) == null || !item.group(1).contains(".");
     return isOpen ? isIndented || isPlainName : isIndented && isPlainName;

@@ -81,7 +81,15 @@ public final class SettingsReader {
     file.lines()
         .unread()
         .forEach(
-            (name, line) -> propertyOf(name).ifPresent(property -> unread.put(property, line)));
+            (name, line) ->
+                propertyOf(name)
+                    .or(() -> listOf(name))
+                    .ifPresent(property -> unread.put(property, line)));
+  }
+
+  /** The list of which {@code name} is an entry, as in {@code replistore.peers.a}. */
+  private static Optional<String> listOf(String name) {
+    return Options.MEMBER_LISTS.stream().filter(list -> name.startsWith(list + ".")).findAny();
   }
 
   private Optional<String> propertyOf(String name) {
@@ -241,7 +249,11 @@ public final class SettingsReader {
               values.put(name, format.parse(name, text));
             }
           } catch (InvalidConfigException e) {
-            throw at(place, e);
+            throw at(
+                place,
+                mayBePassword(name)
+                    ? new InvalidConfigException(name, Typos.HIDDEN, e.reason())
+                    : e);
           }
         });
     return new Settings(mode, FormerProperties.rename(values, shown), shown, unread);
@@ -250,7 +262,12 @@ public final class SettingsReader {
   private static String normalize(Format format, String name, String written, String place) {
     String text = ValueFormats.unquote(written);
     requireLiteral(name, withoutCredentials(name, text));
-    return format.normalize(name, text, place);
+    return mayBePassword(name) ? text : format.normalize(name, text, place);
+  }
+
+  /** Users give a password in place of its file, so neither errors nor warnings show the value. */
+  static boolean mayBePassword(String name) {
+    return Names.letters(name).endsWith("passwordfile");
   }
 
   private static String withoutCredentials(String name, String text) {

@@ -104,7 +104,6 @@ public final class ValueFormats {
         && value.toMillis() % 3600 == 0
         && value.toMillisPart() != 0
         && value.toMillis() <= 86_400) {
-
       log.warn("{}={} has no unit and is read as seconds; add a unit", name, text);
       return Duration.ofSeconds(value.toMillis());
     }

@@ -40,11 +40,11 @@ record Predecessor(ArchiveFile newest) {
   }
 
   String describe() {
-    return ("this cluster was bootstrapped empty, but its backup target has %s of the earlier"
-            + " cluster ID %s, at revision %s. To restore it, stop all members, move their data"
-            + " directories and the later backups away, and start them with"
-            + " replistore.restore-from (restoreFrom). To keep the current data, move the earlier"
-            + " cluster's backups away")
+    return ("this cluster was bootstrapped empty, but its backup target has %s of the other"
+            + " cluster ID %s, at revision %s. If the current data is right, move that cluster's"
+            + " backups away. If they hold data that this cluster has lost, stop all members, move"
+            + " their data directories and the later backups away, and start them with"
+            + " replistore.restore-from (restoreFrom)")
         .formatted(newest.name().text(), newest.clusterId(), newest.revision());
   }
 }
