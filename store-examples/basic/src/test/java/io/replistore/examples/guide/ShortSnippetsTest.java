@@ -15,13 +15,31 @@ import io.replistore.api.coordination.QueueWorker;
 import io.replistore.api.coordination.Session;
 import io.replistore.api.coordination.SharedQueue;
 import io.replistore.api.kv.Op;
+import io.replistore.api.lease.Lease;
+import io.replistore.api.watch.Watcher;
 import io.replistore.core.InMemoryStore;
+import java.time.Duration;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** Runs the snippets of the README and the guides that are no class of their own. */
 class ShortSnippetsTest {
   @AutoClose private final ReplicatedStore store = InMemoryStore.create();
+
+  @Test
+  void putsGetsWatchesAndLeases() {
+    Watcher watcher = store.watch().prefix("/live/", s -> s.events().forEach(System.out::println));
+
+    store.kv().put("/config/rate", "100");
+    String rate = store.kv().get("/config/rate").utf8(); // "100", on any member
+
+    Lease lease = store.leases().grant(Duration.ofSeconds(10));
+    store.kv().put("/live/a", "up", o -> o.lease(lease.id())); // deleted when the lease expires
+
+    assertEquals("100", rate);
+    assertEquals(lease.id(), store.kv().get("/live/a").find().orElseThrow().lease());
+    assertFalse(watcher.isEnded());
+  }
 
   @Test
   void leaderWrites() {
