@@ -2,7 +2,7 @@ package io.replistore.raft;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.error.InvalidConfigException;
-import io.replistore.core.settings.OpenGateway;
+import io.replistore.api.internal.OpenGateway;
 import io.replistore.core.settings.Settings;
 import io.replistore.core.settings.Typos;
 import java.io.IOException;

@@ -1,6 +1,7 @@
 package io.replistore.core.settings;
 
 import io.replistore.api.error.InvalidConfigException;
+import io.replistore.api.internal.MessageText;
 import io.replistore.api.internal.Names;
 import java.util.Collection;
 import java.util.Comparator;
@@ -9,7 +10,7 @@ import org.slf4j.LoggerFactory;
 
 /** Judges an unknown property. Its value is never shown, because it may be a secret. */
 public final class Typos {
-  public static final String HIDDEN = "******";
+  public static final String HIDDEN = MessageText.MASK;
 
   private static final Logger log = LoggerFactory.getLogger(Typos.class);
 

@@ -6,7 +6,7 @@ import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.UnavailableException;
-import io.replistore.core.settings.OpenGateway;
+import io.replistore.api.internal.OpenGateway;
 import io.replistore.gateway.GatewayConfig;
 import io.replistore.gateway.GatewayTls;
 import io.replistore.gateway.auth.Authenticator;
