@@ -66,7 +66,10 @@ public record Problem(
     QUEUE_STALLED,
     /** This instance rejects the stored values of a configuration. */
     CONFIG_REJECTED,
-    /** A configuration has keys that no view on this instance reads. */
+    /**
+     * A configuration has keys that no view on this instance reads. In the first hour after their
+     * put, this is information.
+     */
     CONFIG_UNREAD,
     /** A configuration has changed in the last hour. A valid value may still be harmful. */
     CONFIG_CHANGED,

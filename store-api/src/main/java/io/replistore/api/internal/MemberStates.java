@@ -13,6 +13,7 @@ public final class MemberStates {
   public static final String REJECTED = "REJECTED";
   public static final String DISCONNECTED = "DISCONNECTED";
   public static final String ELECTING = "ELECTING";
+  public static final String AWAITING_VOTERS = "AWAITING_VOTERS";
   public static final String NO_QUORUM = "NO_QUORUM";
 
   private MemberStates() {}

@@ -3,6 +3,7 @@ package io.replistore.api.internal;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.admin.Admin;
+import io.replistore.api.admin.ConfigStatus;
 import io.replistore.api.admin.JobSummary;
 import io.replistore.api.admin.LockKind;
 import io.replistore.api.admin.LockStatus;
@@ -57,6 +58,11 @@ public final class ProblemCheck {
       return false;
     }
 
+    /** Whether one of the unread keys was already stored {@code age} ago; true if unknown. */
+    default boolean wasUnread(ConfigStatus configuration, Duration age) {
+      return true;
+    }
+
     /** Whether {@code group} also had unowned partitions {@code age} ago; true if unknown. */
     default boolean wasUnowned(PartitionGroupStatus group, Duration age) {
       return true;
@@ -104,7 +110,7 @@ public final class ProblemCheck {
         rules,
         "configurations",
         admin::configurations,
-        status -> rules.configuration(status, ages.apply(status.revision())));
+        status -> rules.configuration(status, ages.apply(status.revision()), facts));
     for (QueueKind kind : QueueKind.values()) {
       each(rules, "queues", page -> admin.queues(kind, page), rules::queue);
     }

@@ -109,7 +109,7 @@ public record ProblemRules(String namespace, Consumer<Problem> found) {
     }
   }
 
-  void configuration(ConfigStatus status, Optional<Duration> age) {
+  void configuration(ConfigStatus status, Optional<Duration> age, ProblemCheck.Facts facts) {
     String name = status.prefix().utf8();
     String subject = subject("configuration", name);
     if (status.rejection().isPresent()) {
@@ -118,7 +118,9 @@ public record ProblemRules(String namespace, Consumer<Problem> found) {
     if (!status.unread().isEmpty()) {
       String text =
           subject + " has keys that this instance does not read: " + status.unread().size();
-      warn(Kind.CONFIG_UNREAD, name, text);
+      // A flag is often put shortly before the deployment of the code that reads it.
+      Severity severity = facts.wasUnread(status, RECENT_CHANGE) ? Severity.WARNING : Severity.INFO;
+      add(Kind.CONFIG_UNREAD, severity, name, "", text);
     }
     if (status.revision().value() > 0
         && age.isPresent()

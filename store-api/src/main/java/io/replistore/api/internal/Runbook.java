@@ -6,6 +6,7 @@ public final class Runbook {
 
   public static final String QUORUM = ON_CALL + "#there-is-no-quorum";
   public static final String MEMBER = ON_CALL + "#a-member-is-down-or-not-ready";
+  public static final String DATA = ON_CALL + "#data-is-lost-or-damaged";
 
   private Runbook() {}
 
@@ -14,8 +15,7 @@ public final class Runbook {
     return switch (code) {
       case "NO_QUORUM", "NO_LEADER" -> QUORUM;
       case "NOT_READY", "MEMBER_STOPPED", "MEMBER_DOWN", "MEMBER_BEHIND" -> MEMBER;
-      case "DATA_LOST", "DATA_SET_ASIDE", "CORRUPT", "CLUSTER_ID_MISMATCH" ->
-          ON_CALL + "#data-is-lost-or-damaged";
+      case "DATA_LOST", "DATA_SET_ASIDE", "CORRUPT", "CLUSTER_ID_MISMATCH" -> DATA;
       case "NO_SPACE", "LOW_DISK_SPACE" -> ON_CALL + "#the-store-or-a-disk-is-full";
       case "NO_BACKUP" -> ON_CALL + "#backups-fail";
       case "RECIPE_BLOCKED" -> ON_CALL + "#a-recipe-is-blocked";

@@ -17,6 +17,7 @@ import static io.replistore.core.health.Fact.VOTER_TO_REPLACE;
 import io.replistore.api.cluster.Alarm;
 import io.replistore.api.cluster.LocalHealth;
 import io.replistore.api.cluster.MemberHealth.Condition;
+import io.replistore.api.internal.HealthReasons;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -63,13 +64,8 @@ public enum MemberState {
       VOTER_TO_REPLACE),
   SERVING(true, Condition.HEALTHY, "the member serves requests", HAS_LEADER),
   FAILOVER(true, Condition.HEALTHY, "the member has just lost its leader", JUST_LOST_LEADER),
-  REJECTED(
-      false, Condition.UNREACHABLE, "the member and a voter reject each other", HANDSHAKE_FAILS),
-  DISCONNECTED(
-      false,
-      Condition.UNREACHABLE,
-      "there is a leader, but the member has no working connection to it",
-      LEADER_OUT_OF_REACH),
+  REJECTED(false, Condition.UNREACHABLE, HealthReasons.REJECTED, HANDSHAKE_FAILS),
+  DISCONNECTED(false, Condition.UNREACHABLE, HealthReasons.DISCONNECTED, LEADER_OUT_OF_REACH),
   ELECTING(false, Condition.HEALTHY, "a leader is being elected", QUORUM_RESPONDS),
   AWAITING_VOTERS(
       true,

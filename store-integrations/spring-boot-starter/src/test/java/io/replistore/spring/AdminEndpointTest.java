@@ -17,10 +17,14 @@ import io.replistore.api.coordination.QueueConsumer;
 import io.replistore.api.coordination.Schedule;
 import io.replistore.api.coordination.ScheduledJob;
 import io.replistore.api.coordination.SharedQueue;
+import io.replistore.api.internal.SensitiveFields;
 import io.replistore.core.recipes.job.Failures;
 import io.replistore.core.recipes.job.JobKeys;
 import io.replistore.core.recipes.job.JobRecord;
 import io.replistore.core.recipes.session.RecipeKind;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.Principal;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,7 +34,10 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -193,15 +200,7 @@ class AdminEndpointTest {
           Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
           List<Instant> due =
               IntStream.range(-9, 0).mapToObj(i -> now.plusSeconds(60L * i)).toList();
-          String id = JobKeys.id(false, "billing", "settle");
-          JobRecord missed =
-              JobRecord.first(now)
-                  .withNext(now.plusSeconds(3_600), now)
-                  .withFailures(Failures.NONE.withMissed(due, "a"));
-          context
-              .getBean(ReplicatedStore.class)
-              .kv()
-              .put(JobKeys.record(RecipeKind.JOB.keys(id), 0), missed.encode());
+          String id = plantMissedRuns(context, now, due);
 
           assertThat(attention(context))
               .contains("MISSED; 9 missed runs, from " + due.get(0) + " to " + due.get(8));
@@ -231,6 +230,76 @@ class AdminEndpointTest {
           post(context, 409, "jobs/dismiss-job", Map.of("id", id));
           assertThat(get(context, 200, "jobs", Map.of()).get("items")).isEmpty();
         });
+  }
+
+  /** {@code CtlAdminTest} checks the other column of the table. */
+  @Test
+  void repeatedRepairs_haveTheStatusesOfTheRunbook() throws IOException {
+    List<MatchResult> rows =
+        Pattern.compile("(?m)^\\| `[a-z-]+` \\| \\d \\| `([a-z/-]+)` \\| (\\d+) \\|")
+            .matcher(Files.readString(Path.of("../../docs/operations/on-call.md")))
+            .results()
+            .toList();
+    assertThat(rows).hasSize(9);
+    ENABLED
+        .withPropertyValues(CHANGES)
+        .run(
+            context -> {
+              plantDeadLetters(context, 3);
+              plantLimits(context);
+              for (MatchResult row : rows) {
+                Map<String, ?> body = prepareRepair(context, row.group(1));
+                post(context, 200, row.group(1), body);
+                post(context, Integer.parseInt(row.group(2)), row.group(1), body);
+              }
+            });
+  }
+
+  private static Map<String, ?> prepareRepair(ApplicationContext context, String path) {
+    long seen = get(context, 200, "values", LIMITS).get("seen").asLong();
+    return switch (path) {
+      case "locks/release" ->
+          Map.of(
+              "name",
+              NAME,
+              "token",
+              context.getBean(Coordination.class).lock(NAME).lock(WAIT).token().value());
+      case "jobs/rerun", "jobs/dismiss", "jobs/dismiss-job" -> {
+        Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+        Instant due = now.minusSeconds(60);
+        String id = plantMissedRuns(context, now, List.of(due));
+        yield path.endsWith("-job")
+            ? Map.of("id", id)
+            : Map.of("id", id, "first", due.toString(), "last", due.toString());
+      }
+      case "dead-letters/redrive", "dead-letters/discard" ->
+          Map.of(
+              "name",
+              NAME,
+              "ids",
+              get(context, 200, "dead-letters", Map.of("name", NAME)).findValue("id").asText());
+      case "configurations/change" -> limits(seen, "put", "rate=2");
+      case "configurations/revert" ->
+          limits(
+              seen,
+              "revision",
+              get(context, 200, "history", LIMITS).at("/items/1/revision").asLong());
+      default -> Map.of("prefix", "/limits/", "seen", seen);
+    };
+  }
+
+  private static String plantMissedRuns(
+      ApplicationContext context, Instant now, List<Instant> due) {
+    String id = JobKeys.id(false, "billing", "settle");
+    JobRecord missed =
+        JobRecord.first(now)
+            .withNext(now.plusSeconds(3_600), now)
+            .withFailures(Failures.NONE.withMissed(due, "a"));
+    context
+        .getBean(ReplicatedStore.class)
+        .kv()
+        .put(JobKeys.record(RecipeKind.JOB.keys(id), 0), missed.encode());
+    return id;
   }
 
   @Test
@@ -418,6 +487,20 @@ class AdminEndpointTest {
                 assertThat(value.asText().equals("******")).as("%s", value).isEqualTo(!isShown);
               }
               assertThat(attention(context)).doesNotContain("hunter2");
+
+              List<JsonNode> views = new ArrayList<>(List.of(letter));
+              Stream.of("values", "history", "configurations")
+                  .forEach(view -> views.add(get(context, 200, view, LIMITS)));
+              if (show.isEmpty()) {
+                assertThat(
+                        Stream.concat(
+                                SensitiveFields.VALUES.stream(), SensitiveFields.MESSAGES.stream())
+                            .flatMap(
+                                field ->
+                                    views.stream()
+                                        .flatMap(view -> view.findValuesAsText(field).stream())))
+                    .containsOnly("******");
+              }
             });
   }
 
@@ -492,6 +575,11 @@ class AdminEndpointTest {
                 assertThat(get(context, 200, view, Map.of("prefix", "se")).findValuesAsText("name"))
                     .containsExactly("secret");
               }
+              store.namespace("t/").coordination().readWriteLock("inner").readLock().lock(WAIT);
+              assertThat(
+                      get(context, 200, "locks", Map.of("namespace", "t/"))
+                          .findValuesAsText("name"))
+                  .containsExactly("inner");
               for (String view : List.of("configurations", "usage")) {
                 views.add(get(context, 200, view, Map.of()));
               }

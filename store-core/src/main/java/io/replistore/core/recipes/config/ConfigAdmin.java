@@ -21,6 +21,7 @@ import io.replistore.api.kv.RangeResult;
 import io.replistore.core.recipes.admin.AdminScope;
 import io.replistore.core.recipes.request.BlockingWaits;
 import io.replistore.core.recipes.session.RecipeKind;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -114,6 +115,17 @@ public record ConfigAdmin(AdminScope scope) {
                 .limit(UNREAD_MAX)
                 .map(key -> ConfigContent.name(keys.prefix(), key).utf8())
                 .toList()));
+  }
+
+  /** Whether a key that no view reads was put at least {@code age} ago. */
+  public boolean wasUnread(ConfigStatus status, Duration age) {
+    Bytes prefix = status.prefix();
+    return scope.store().kv().stream(keysOf(prefix).values(), o -> o.serializable().keysOnly())
+        .filter(entry -> status.unread().contains(ConfigContent.name(prefix, entry.key()).utf8()))
+        .map(KeyValue::modRevision)
+        .min(Comparator.naturalOrder())
+        .filter(oldest -> scope.ageOf(oldest).compareTo(age) >= 0)
+        .isPresent();
   }
 
   public List<ConfigChange> history(Bytes prefix) {

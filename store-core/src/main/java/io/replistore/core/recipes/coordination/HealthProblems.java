@@ -10,8 +10,11 @@ import io.replistore.api.cluster.MemberHealth;
 import io.replistore.api.cluster.MemberHealth.Condition;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.MemberReport;
+import io.replistore.api.cluster.Role;
+import io.replistore.api.internal.HealthReasons;
 import io.replistore.api.internal.MemberStates;
 import io.replistore.api.internal.MessageText;
+import io.replistore.api.internal.SensitiveFields;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -29,7 +32,8 @@ import java.util.stream.Stream;
  * @param self this member or client
  * @param local its health, with a reason that quotes no stored value
  * @param alarms its alarms
- * @param blocked the names of its blocked recipes; empty if the caller may not see them
+ * @param blocked the names of its blocked recipes
+ * @param readsAllKeys whether the caller may read all keys
  * @param cluster the health of all members; empty on a client
  */
 record HealthProblems(
@@ -37,6 +41,7 @@ record HealthProblems(
     LocalHealth local,
     Set<Alarm> alarms,
     String blocked,
+    boolean readsAllKeys,
     Optional<ClusterHealth> cluster) {
   /** A shorter absence is normal during a deployment. The alert for readiness waits as long. */
   private static final Duration RESTART_MAX = Duration.ofMinutes(5);
@@ -50,6 +55,18 @@ record HealthProblems(
 
   /** The value for {@code forceNewCluster} is at the end of a long reason. */
   private static final int REASON_CHARS_MAX = 2_000;
+
+  /** An entry for one of these has no use for the member's reason, which is about other alarms. */
+  private static final Set<Alarm> UNEXPLAINED =
+      Set.of(
+          Alarm.NO_BACKUP, Alarm.CERTIFICATE_EXPIRING, Alarm.CONFIG_REJECTED, Alarm.RECIPE_BLOCKED);
+
+  private static final List<Alarm> WORST_FIRST =
+      Stream.of(Alarm.values())
+          .sorted(
+              Comparator.comparing((Alarm alarm) -> !alarm.isCritical())
+                  .thenComparing(alarm -> alarm != Alarm.DATA_SET_ASIDE))
+          .toList();
 
   List<Problem> list() {
     List<Problem> found = new ArrayList<>();
@@ -65,11 +82,9 @@ record HealthProblems(
         .map(this::member)
         .forEach(found::add);
     Optional<Alarm> explained =
-        alarms.stream()
-            .filter(alarm -> !isExplained && alarm != Alarm.RECIPE_BLOCKED)
-            .min(
-                Comparator.comparing((Alarm alarm) -> !alarm.isCritical())
-                    .thenComparing(Comparator.naturalOrder()));
+        WORST_FIRST.stream()
+            .filter(alarm -> !isExplained && alarms.contains(alarm) && !UNEXPLAINED.contains(alarm))
+            .findFirst();
     addAlarms(found, true, explained);
     others()
         .filter(one -> one.condition() != Condition.STOPPED && one.condition() != Condition.HEALTHY)
@@ -80,7 +95,12 @@ record HealthProblems(
   }
 
   private void addAbsence(List<Problem> found, LeaderAbsence why) {
-    if (why instanceof LeaderAbsence.NoQuorum missing) {
+    if (local.reason().contains(HealthReasons.NO_OWN_DATA) && !anotherLeads()) {
+      // An empty member cannot know whether it has had data before.
+      String text =
+          name(self) + " has no data and finds no leader; unless it is new, its data is lost";
+      found.add(problem("DATA_LOST", true, text + reason()));
+    } else if (why instanceof LeaderAbsence.NoQuorum missing) {
       // The quorum lacks these voters although they respond.
       List<MemberId> empty =
           others()
@@ -92,6 +112,9 @@ record HealthProblems(
         found.add(problem("DATA_LOST", true, "data is lost or damaged on " + names(empty)));
       }
       String text = "quorum lost: " + missing.quorum() + " voters must be able to reach each other";
+      if (!missing.unreachable().isEmpty()) {
+        text += "; missing: " + names(missing.unreachable());
+      }
       found.add(problem("NO_QUORUM", true, text + reason()));
     } else if (why instanceof LeaderAbsence.Electing) {
       boolean isFailover =
@@ -102,18 +125,19 @@ record HealthProblems(
 
   private Problem member(MemberHealth health) {
     String name = "member " + name(health.member().id());
-    String error =
-        health
-            .report()
-            .filter(report -> health.condition() == Condition.STOPPED)
-            .flatMap(MemberReport::failure)
-            .or(health::lastError)
-            .map(text -> "; " + MessageText.line(text, REASON_CHARS_MAX))
-            .orElse("");
+    String error = health.lastError().map(text -> "; " + line(text)).orElse("");
     String lag = "; log entries to apply: " + health.lag();
     return switch (health.condition()) {
-      case STOPPED -> problem("MEMBER_STOPPED", true, name + " has stopped" + error);
+      case STOPPED -> {
+        // The console's state shows this failure to every user.
+        Optional<String> failure = health.report().flatMap(MemberReport::failure);
+        String cause = failure.map(text -> SensitiveFields.DETAILS + line(text)).orElse(error);
+        yield problem("MEMBER_STOPPED", true, name + " has stopped" + cause);
+      }
       case UNREACHABLE -> {
+        if (hasCurrentReport(health)) {
+          yield problem("MEMBER_DOWN", true, name + " is running, but cannot take part" + error);
+        }
         String since =
             health
                 .lastContact()
@@ -134,30 +158,45 @@ record HealthProblems(
 
   /** Adds one problem per alarm. That of {@code explained} gets this member's reason. */
   private void addAlarms(List<Problem> found, boolean isCritical, Optional<Alarm> explained) {
-    for (Alarm alarm : Alarm.values()) {
+    for (Alarm alarm : WORST_FIRST) {
       List<MemberId> raisers = raisers(alarm);
-      if (alarm.isCritical() == isCritical && !raisers.isEmpty()) {
+      // Each configuration that this member rejects has an entry of its own.
+      boolean isListed = alarm == Alarm.CONFIG_REJECTED && alarms.contains(alarm);
+      if (alarm.isCritical() == isCritical && !raisers.isEmpty() && !isListed) {
         String text = meaning(alarm) + "; raised by " + names(raisers);
-        if (alarm == Alarm.RECIPE_BLOCKED && !blocked.isEmpty()) {
+        if (alarm == Alarm.RECIPE_BLOCKED && readsAllKeys && !blocked.isEmpty()) {
           text += "; blocked on " + name(self) + ": " + blocked;
         }
         // A deployment may start an instance shortly before it stops the one with the same name.
         boolean isWarning = alarm != Alarm.DUPLICATE_NAME;
-        found.add(
-            problem(
-                alarm.name(),
-                isWarning,
-                text + (explained.equals(Optional.of(alarm)) ? reason() : "")));
+        // Only the reason shows which data is meant, and each kind has another remedy.
+        boolean needsReason = alarm == Alarm.DATA_SET_ASIDE && alarms.contains(alarm);
+        if (needsReason || explained.equals(Optional.of(alarm))) {
+          text += reason();
+        }
+        found.add(problem(alarm.name(), isWarning, text));
       }
     }
   }
 
   /** The last report of an unreachable member may be arbitrarily old. */
+  private static boolean hasCurrentReport(MemberHealth health) {
+    return health.condition() != Condition.UNREACHABLE
+        || health.lastError().filter(HealthReasons::isOwnReport).isPresent();
+  }
+
+  private boolean anotherLeads() {
+    return others()
+        .filter(HealthProblems::hasCurrentReport)
+        .flatMap(one -> one.report().stream())
+        .anyMatch(report -> report.role() == Role.LEADER);
+  }
+
   private List<MemberId> raisers(Alarm alarm) {
     return Stream.concat(
             Stream.of(self).filter(own -> alarms.contains(alarm)),
             others()
-                .filter(one -> one.condition() != Condition.UNREACHABLE)
+                .filter(HealthProblems::hasCurrentReport)
                 .filter(
                     one ->
                         one.report().filter(report -> report.alarms().contains(alarm)).isPresent())
@@ -198,15 +237,21 @@ record HealthProblems(
         .filter(one -> !one.member().id().equals(self));
   }
 
+  /** A reason has paths and messages. While a member is not ready, its probes show it to anyone. */
   private String reason() {
-    return local.reason().isEmpty()
-        ? ""
-        : "; "
-            + name(self)
-            + " is "
-            + local.state()
-            + ": "
-            + MessageText.line(local.reason(), REASON_CHARS_MAX);
+    if (local.reason().isEmpty()) {
+      return "";
+    }
+    return "; "
+        + name(self)
+        + " is "
+        + local.state()
+        + SensitiveFields.DETAILS
+        + (readsAllKeys || !local.ready() ? line(local.reason()) : MessageText.MASK);
+  }
+
+  private static String line(String reason) {
+    return MessageText.line(reason, REASON_CHARS_MAX);
   }
 
   private static String names(Collection<MemberId> members) {

@@ -20,7 +20,6 @@ import io.replistore.api.admin.Problem;
 import io.replistore.api.admin.QueueKind;
 import io.replistore.api.admin.QueueStatus;
 import io.replistore.api.admin.Usage;
-import io.replistore.api.cluster.Alarm;
 import io.replistore.api.cluster.ClusterHealth;
 import io.replistore.api.cluster.Role;
 import io.replistore.api.cluster.StoreStatus;
@@ -52,7 +51,6 @@ import io.replistore.core.recipes.usage.UsageAdmin;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -103,15 +101,14 @@ record StoreAdmin(ReplicatedStore store, AdminScope scope)
       StoreStatus status = store.status();
       Optional<ClusterHealth> cluster =
           status.role() == Role.CLIENT ? Optional.empty() : Optional.of(store.cluster().health());
-      Set<Alarm> alarms = new HashSet<>(status.alarms());
-      alarms.remove(Alarm.CONFIG_REJECTED); // Each configuration has an entry of its own.
       BlockedRecipes blocked = scope.sessions().context().blocked();
-      boolean seesAllRecipes = scope.store().prefix().isEmpty() && scope.mayRead(ALL_KEYS);
+      boolean readsAllKeys = scope.store().prefix().isEmpty() && scope.mayRead(ALL_KEYS);
       return new HealthProblems(
               store.cluster().self(),
               blocked.withoutCauses(store.cluster()::localHealth),
-              alarms,
-              seesAllRecipes ? blocked.names() : "",
+              status.alarms(),
+              blocked.names(),
+              readsAllKeys,
               cluster)
           .list();
     } catch (StoreClosedException e) {
@@ -145,6 +142,11 @@ record StoreAdmin(ReplicatedStore store, AdminScope scope)
   @Override
   public boolean wasUnowned(PartitionGroupStatus group, Duration age) {
     return new PartitionAdmin(scope).wasUnowned(group.name(), age);
+  }
+
+  @Override
+  public boolean wasUnread(ConfigStatus configuration, Duration age) {
+    return new ConfigAdmin(scope).wasUnread(configuration, age);
   }
 
   @Override

@@ -66,9 +66,9 @@ public final class BlockedRecipes {
         + (all.size() > named ? "; " + (all.size() - named) + " more recipes are blocked" : "");
   }
 
-  /** As {@link #describe}, without the causes, which may quote stored values. */
+  /** As {@link #describe}, without keys, and without the causes, which may quote stored values. */
   public String names() {
-    List<String> all = blocked.stream().map(Status::recipe).distinct().sorted().toList();
+    List<String> all = blocked.stream().map(Status::withoutKeys).distinct().sorted().toList();
     int named = Math.min(all.size(), NAMED_MAX);
     return String.join(", ", all.subList(0, named))
         + (all.size() > named ? ", and " + (all.size() - named) + " more" : "");
@@ -200,6 +200,10 @@ public final class BlockedRecipes {
 
     private String recipe() {
       return kind + " " + MessageText.quoted(name instanceof Bytes key ? key.utf8() : name + "");
+    }
+
+    private String withoutKeys() {
+      return name instanceof String ? recipe() : kind + " " + MessageText.MASK;
     }
 
     private String describe() {

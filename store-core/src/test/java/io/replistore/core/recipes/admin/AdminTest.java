@@ -250,6 +250,21 @@ class AdminTest extends AdminContract {
   }
 
   @Test
+  void problems_warnOfAnUnreadKey_onlyAfterADeploymentWouldBeOver() {
+    var view = recipes().config("flags/", values -> values.integer("limit", 0));
+    store.kv().put("flags/next", "on");
+    await().until(() -> admin.problems().toString().contains("CONFIG_UNREAD"));
+    assertThat(admin.problems()).map(Problem::severity).containsOnly(Problem.Severity.INFO);
+
+    ticker.advance(MINUTE.multipliedBy(70));
+    store.kv().put("flags/limit", "1");
+    await().until(() -> view.value() == 1);
+    assertThat(admin.problems())
+        .map(problem -> problem.kind() + " " + problem.severity())
+        .containsExactly("CONFIG_UNREAD WARNING", "CONFIG_CHANGED INFO");
+  }
+
+  @Test
   void problems_listARejectionInANamespace_andAChangeForAnHour() {
     store.kv().put("t/flags/limit", "many");
     var view =

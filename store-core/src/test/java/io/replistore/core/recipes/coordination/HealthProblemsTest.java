@@ -15,9 +15,11 @@ import io.replistore.api.cluster.MemberHealth.Condition;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.MemberReport;
 import io.replistore.api.cluster.Role;
+import io.replistore.api.internal.HealthReasons;
 import io.replistore.api.internal.MemberStates;
 import io.replistore.api.internal.MeterTable;
 import io.replistore.api.internal.Runbook;
+import io.replistore.api.internal.SensitiveFields;
 import io.replistore.core.health.MemberState;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,11 +41,16 @@ class HealthProblemsTest {
   private static final MemberId B = MemberId.of("b");
 
   private static MemberHealth b(Condition condition, Duration silence, Alarm... alarms) {
+    return b(Role.FOLLOWER, condition, silence, Optional.empty(), alarms);
+  }
+
+  private static MemberHealth b(
+      Role role, Condition condition, Duration silence, Optional<String> error, Alarm... alarms) {
     Optional<String> failure =
         Optional.of("disk full").filter(any -> condition == Condition.STOPPED);
     MemberReport report =
         new MemberReport(
-            Role.FOLLOWER,
+            role,
             new Term(1),
             1,
             1,
@@ -53,19 +60,23 @@ class HealthProblemsTest {
             Set.of(alarms),
             failure);
     return new MemberHealth(
-        new Member(B, "", true),
-        condition,
-        0,
-        Optional.of(silence),
-        Optional.empty(),
-        Optional.of(report));
+        new Member(B, "", true), condition, 0, Optional.of(silence), error, Optional.of(report));
   }
 
   /** Also checks that the runbook has each section, and that no gauge repeats an alert. */
   private static List<Problem> list(
       MemberState state, Set<Alarm> alarms, Optional<LeaderAbsence> absence, MemberHealth other)
       throws IOException {
-    LocalHealth local = state.health(alarms, Optional.empty());
+    return list(state.health(alarms, Optional.empty()), alarms, true, absence, other);
+  }
+
+  private static List<Problem> list(
+      LocalHealth local,
+      Set<Alarm> alarms,
+      boolean readsAllKeys,
+      Optional<LeaderAbsence> absence,
+      MemberHealth other)
+      throws IOException {
     ClusterHealth cluster =
         new ClusterHealth(
             A,
@@ -73,7 +84,8 @@ class HealthProblemsTest {
             new Term(1),
             absence,
             List.of(other));
-    List<Problem> problems = new HealthProblems(A, local, alarms, "", Optional.of(cluster)).list();
+    List<Problem> problems =
+        new HealthProblems(A, local, alarms, "", readsAllKeys, Optional.of(cluster)).list();
     for (Problem problem : problems) {
       assertExists(problem.runbook());
     }
@@ -94,7 +106,7 @@ class HealthProblemsTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "CONFIG_REJECTED")
   void alarm_ofTwoMembers_isOneEntry(Alarm alarm) throws IOException {
     List<Problem> problems =
         list(
@@ -140,6 +152,67 @@ class HealthProblemsTest {
 
     assertThat(summary(list(own, Set.of(), Optional.of(why), b(other, Duration.ZERO))))
         .isEqualTo(expected);
+  }
+
+  @Test
+  void rejectedConfiguration_isAnEntryOnlyIfThisMemberListsNone() throws IOException {
+    MemberHealth other = b(Condition.HEALTHY, Duration.ZERO, Alarm.CONFIG_REJECTED);
+
+    assertThat(list(MemberState.SERVING, Set.of(Alarm.CONFIG_REJECTED), Optional.empty(), other))
+        .isEmpty();
+    assertThat(summary(list(MemberState.SERVING, Set.of(), Optional.empty(), other)))
+        .isEqualTo("CONFIG_REJECTED:WARNING");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"REJECTED", "DISCONNECTED"})
+  void unreachableMember_thatResponds_isAWarning_withItsAlarms(MemberState state)
+      throws IOException {
+    MemberHealth other =
+        b(
+            Role.FOLLOWER,
+            state.condition(),
+            Duration.ZERO,
+            Optional.of(state.description()),
+            Alarm.SLOW_DISK);
+
+    assertThat(summary(list(MemberState.SERVING, Set.of(), Optional.empty(), other)))
+        .isEqualTo("MEMBER_DOWN:WARNING SLOW_DISK:WARNING");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"FOLLOWER, DATA_LOST:WARNING", "LEADER, NOT_READY:WARNING"})
+  void emptyMember_reportsLostData_unlessALeaderCanAdmitIt(Role role, String expected)
+      throws IOException {
+    LocalHealth empty =
+        MemberState.JOINING.health(Set.of(), Optional.of(HealthReasons.NO_OWN_DATA));
+    MemberHealth other = b(role, Condition.HEALTHY, Duration.ZERO, Optional.empty());
+
+    assertThat(
+            summary(list(empty, Set.of(), true, Optional.of(new LeaderAbsence.NotAdded()), other)))
+        .isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, true, true", "true, false, false", "false, false, true"})
+  void dataSetAside_precedesMinorAlarms_andHasTheReason_ifTheCallerMaySeeIt(
+      boolean isReady, boolean readsAllKeys, boolean isShown) throws IOException {
+    LocalHealth local = new LocalHealth("ANY", isReady, isReady, "/data/kept");
+    Set<Alarm> alarms =
+        Set.of(Alarm.NO_SPACE, Alarm.NO_BACKUP, Alarm.CERTIFICATE_EXPIRING, Alarm.DATA_SET_ASIDE);
+
+    List<Problem> problems =
+        list(local, alarms, readsAllKeys, Optional.empty(), b(Condition.HEALTHY, Duration.ZERO));
+
+    assertThat(problems)
+        .map(Problem::code)
+        .endsWith("NO_SPACE", "DATA_SET_ASIDE", "NO_BACKUP", "CERTIFICATE_EXPIRING");
+    assertThat(problems.get(problems.size() - 3).description())
+        .endsWith(isShown ? "/data/kept" : "******");
+    assertThat(problems.toString().contains("/data/kept")).isEqualTo(isShown);
+    assertThat(problems)
+        .map(one -> SensitiveFields.maskDetails(one.description()))
+        .noneMatch(text -> text.contains("/data/kept"));
   }
 
   @Test

@@ -4,25 +4,26 @@ import static io.replistore.api.internal.MessageText.MASK;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.Revision;
-import io.replistore.api.admin.ConfigChange;
 import io.replistore.api.admin.ConfigSetting;
-import io.replistore.api.admin.ConfigStatus;
-import io.replistore.api.admin.DeadItem;
 import io.replistore.api.admin.JobSummary;
 import io.replistore.api.admin.Problem;
 import io.replistore.api.coordination.FencingToken;
+import io.replistore.api.internal.SensitiveFields;
 import io.replistore.api.internal.SettingText;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.gateway.shaded.google.gson.Gson;
 import io.replistore.gateway.shaded.google.gson.GsonBuilder;
+import io.replistore.gateway.shaded.google.gson.JsonArray;
+import io.replistore.gateway.shaded.google.gson.JsonElement;
 import io.replistore.gateway.shaded.google.gson.JsonObject;
+import io.replistore.gateway.shaded.google.gson.JsonPrimitive;
 import io.replistore.gateway.shaded.google.gson.JsonSerializer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * The records of the admin API as JSON. Bytes are Base64, durations are seconds, and IDs are
@@ -30,29 +31,22 @@ import java.util.stream.Stream;
  */
 public final class AdminJson {
   private static final Gson PLAIN = plain();
-  private static final Gson REVEALED =
+  private static final Gson GSON =
       PLAIN
           .newBuilder()
           .registerTypeAdapter(Problem.class, as(AdminJson::problem))
           .registerTypeAdapter(JobSummary.class, as(AdminJson::job))
           .registerTypeAdapter(ConfigSetting.class, as(AdminJson::setting))
           .create();
-  private static final Gson MASKED =
-      REVEALED
-          .newBuilder()
-          .registerTypeAdapter(DeadItem.class, as(AdminJson::maskedDeadItem))
-          .registerTypeAdapter(ConfigChange.Edit.class, masking("before", "after"))
-          .registerTypeAdapter(ConfigStatus.class, masking("rejection"))
-          .registerTypeAdapter(ShownValues.Value.class, masking("value"))
-          .registerTypeAdapter(
-              ConfigSetting.class,
-              as((ConfigSetting one) -> masked(setting(one), "defaultValue", "effectiveValue")))
-          .create();
 
   private AdminJson() {}
 
   public static String of(Object result, boolean revealsValues) {
-    return (revealsValues ? REVEALED : MASKED).toJson(result);
+    JsonElement json = GSON.toJsonTree(result);
+    if (!revealsValues) {
+      mask(json);
+    }
+    return GSON.toJson(json);
   }
 
   private static Gson plain() {
@@ -97,22 +91,20 @@ public final class AdminJson {
     return json;
   }
 
-  /** A handler's error may quote the value. */
-  private static JsonObject maskedDeadItem(DeadItem item) {
-    JsonObject json = PLAIN.toJsonTree(item).getAsJsonObject();
-    json.addProperty("valueStart", MASK);
-    if (item.reason().filter(reason -> !reason.error().isEmpty()).isPresent()) {
-      json.getAsJsonObject("reason").addProperty("error", MASK);
+  private static void mask(JsonElement json) {
+    if (json instanceof JsonArray array) {
+      array.forEach(AdminJson::mask);
+    } else if (json instanceof JsonObject object) {
+      for (Map.Entry<String, JsonElement> field : object.entrySet()) {
+        boolean isMessage =
+            SensitiveFields.MESSAGES.contains(field.getKey())
+                && !field.getValue().equals(new JsonPrimitive(""));
+        if (isMessage || SensitiveFields.VALUES.contains(field.getKey())) {
+          field.setValue(new JsonPrimitive(MASK));
+        } else {
+          mask(field.getValue());
+        }
+      }
     }
-    return json;
-  }
-
-  private static JsonSerializer<Object> masking(String... fields) {
-    return as(value -> masked(PLAIN.toJsonTree(value).getAsJsonObject(), fields));
-  }
-
-  private static JsonObject masked(JsonObject json, String... fields) {
-    Stream.of(fields).filter(json::has).forEach(field -> json.addProperty(field, MASK));
-    return json;
   }
 }

@@ -5,16 +5,20 @@ import io.replistore.api.cluster.Alarm;
 import io.replistore.api.cluster.LocalHealth;
 import io.replistore.api.cluster.StoreStatus;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.MemberStates;
+import io.replistore.api.kv.GetOptions;
 import io.replistore.gateway.service.Caller;
 import io.replistore.gateway.shaded.google.gson.JsonObject;
 import io.replistore.gateway.shaded.grpc.Status;
 import io.replistore.gateway.translate.ErrorMapping;
 import io.replistore.gateway.translate.Outcomes;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -23,6 +27,7 @@ import java.util.stream.Stream;
 /** Health endpoints for probes and load balancers. */
 public final class HealthPages {
   private static final Bytes ANY_KEY = Bytes.utf8("health");
+  private static final Duration READ_WITHOUT_QUORUM = Duration.ofMillis(200);
   private static final String TEXT = "text/plain; charset=utf-8";
   private static final Pattern CHECKS =
       Pattern.compile("/(?<page>livez|readyz)(/(?<check>[a-z_]+))?");
@@ -52,6 +57,7 @@ public final class HealthPages {
     } else {
       read(
           caller,
+          o -> o,
           failure ->
               report(exchange, caller, failure.map(text -> "RANGE ERROR:" + text).orElse("")));
     }
@@ -88,18 +94,23 @@ public final class HealthPages {
     return health.ready() ? Optional.empty() : Optional.of(health.state() + ": " + health.reason());
   }
 
+  private static boolean awaitsVoters(Caller caller) {
+    return caller.store().cluster().localHealth().state().equals(MemberStates.AWAITING_VOTERS);
+  }
+
   private static boolean isSerializable(Exchange exchange) {
     return exchange.parameter("serializable").contains("true");
   }
 
-  private void read(Caller caller, Consumer<Optional<String>> next) {
+  private void read(
+      Caller caller, UnaryOperator<GetOptions> options, Consumer<Optional<String>> next) {
     Optional<StoreException> rejected = rejection.get();
     if (rejected.isPresent()) {
       next.accept(rejected.map(StoreException::describe));
       return;
     }
     Outcomes.of(
-        caller.async().kv().get(ANY_KEY, o -> o),
+        caller.async().kv().get(ANY_KEY, options),
         (result, failure) ->
             next.accept(
                 Optional.ofNullable(failure)
@@ -150,8 +161,18 @@ public final class HealthPages {
       // etcd has no check for this, and a probe that excludes the read must not depend on the
       // quorum.
       report(exchange, made, Stream.of(new Check(READ, notReady)));
+    } else if (wanted.contains(READ) && awaitsVoters(caller)) {
+      // This state counts as ready, but a read would only fail after the caller has given up.
+      read(
+          caller,
+          o -> o.timeout(READ_WITHOUT_QUORUM),
+          failure -> {
+            Optional<String> reason =
+                failure.map(text -> MemberStates.AWAITING_VOTERS + ": " + text);
+            report(exchange, made, Stream.of(new Check(READ, reason)));
+          });
     } else if (wanted.contains(READ)) {
-      read(caller, failure -> report(exchange, made, Stream.of(new Check(READ, failure))));
+      read(caller, o -> o, failure -> report(exchange, made, Stream.of(new Check(READ, failure))));
     } else {
       report(exchange, made, Stream.empty());
     }

@@ -4,6 +4,7 @@ import static io.replistore.api.internal.MessageText.MASK;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.replistore.api.admin.DeadItem;
+import io.replistore.api.internal.SensitiveFields;
 import io.replistore.gateway.shaded.google.gson.JsonArray;
 import io.replistore.gateway.shaded.google.gson.JsonElement;
 import io.replistore.gateway.shaded.google.gson.JsonObject;
@@ -22,7 +23,6 @@ import java.nio.CharBuffer;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,9 +30,6 @@ import org.jspecify.annotations.Nullable;
  * access rules, and the application there validates a change.
  */
 final class AdminClient {
-  private static final Set<String> BASE64_FIELDS =
-      Set.of("prefix", "value", "valueStart", "before", "after", "defaultValue", "effectiveValue");
-
   private final Endpoint endpoint;
   private final HttpClient http;
   private final String token;
@@ -149,7 +146,7 @@ final class AdminClient {
       array.forEach(AdminClient::decode);
     } else if (json instanceof JsonObject object) {
       for (Map.Entry<String, JsonElement> field : object.entrySet()) {
-        if (BASE64_FIELDS.contains(field.getKey())
+        if (isBase64(field.getKey())
             && field.getValue() instanceof JsonPrimitive value
             && !value.getAsString().equals(MASK)) {
           byte[] bytes = Base64.getDecoder().decode(value.getAsString());
@@ -158,6 +155,10 @@ final class AdminClient {
         decode(field.getValue());
       }
     }
+  }
+
+  private static boolean isBase64(String field) {
+    return field.equals("prefix") || SensitiveFields.VALUES.contains(field);
   }
 
   /** Whether {@code item} is a dead letter with only the start of its value. */

@@ -29,7 +29,9 @@ import io.replistore.gateway.shaded.google.gson.JsonObject;
 import io.replistore.gateway.shaded.google.gson.JsonParser;
 import io.replistore.raft.TlsConfig;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,6 +40,8 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -188,21 +192,71 @@ class CtlAdminTest {
     }
   }
 
+  /** {@code AdminEndpointTest} checks the other column of the table. */
   @Test
-  void missedRuns_areRepeatedOrDismissed() {
-    List<Instant> runs = new CopyOnWriteArrayList<>();
+  void repeatedRepairs_haveTheExitCodesOfTheRunbook() throws IOException {
+    List<MatchResult> rows =
+        Pattern.compile("(?m)^\\| `([a-z-]+)` \\| (\\d) \\|")
+            .matcher(Files.readString(Path.of("../../docs/operations/on-call.md")))
+            .results()
+            .toList();
+    assertThat(rows).hasSize(9);
+    ScheduledJob job = missThreeRuns(run -> {});
+    store.kv().put("/flags/rate", "1");
+    var unused = store.coordination().config("/flags/", values -> values.integer("rate", 0));
+    for (MatchResult row : rows) {
+      String line = row.group(1) + " " + prepareRepair(row.group(1), job);
+      run(0, line);
+      run(Integer.parseInt(row.group(2)), line);
+    }
+  }
+
+  private String prepareRepair(String command, ScheduledJob job) {
+    return switch (command) {
+      case "release" -> "a " + store.coordination().lock("a").tryLock().orElseThrow().token();
+      case "rerun" -> "settle 1970-01-01T02:00:00Z";
+      case "dismiss" -> "settle 1970-01-02T02:00:00Z";
+      case "dismiss-job" -> {
+        job.close();
+        clock.advance(Duration.ofMinutes(5));
+        yield "settle";
+      }
+      case "redrive", "discard" -> {
+        SharedQueue queue = store.coordination().queue("mail", o -> o.deliveriesMax(1));
+        queue.add("item");
+        try (QueueConsumer consumer = queue.consumer()) {
+          consumer.take(Duration.ofMinutes(1)).orElseThrow().release(Duration.ZERO, "declined");
+        }
+        yield "mail " + first("dead-letters mail", "id");
+      }
+      case "change" -> "/flags/ --put rate=2" + seen();
+      case "revert" ->
+          "/flags/ "
+              + store.coordination().admin().history("/flags/").get(1).revision().value()
+              + seen();
+      default -> "/flags/" + seen();
+    };
+  }
+
+  private ScheduledJob missThreeRuns(JobHandler settle) {
     Schedule nightly = Schedule.daily(LocalTime.of(2, 0), ZoneOffset.UTC);
-    JobHandler settle = run -> runs.add(run.dueTime());
     try (Session crashed = store.coordination().openSession()) {
       var unused = crashed.schedule("settle", nightly, settle, o -> o.partitions(1));
       clock.advance(Duration.ofMinutes(1));
     }
     clock.advance(Duration.ofDays(3));
-    var unused =
+    ScheduledJob job =
         store
             .coordination()
             .schedule("settle", nightly, settle, o -> o.partitions(1).catchUp(Duration.ofHours(1)));
     clock.advance(Duration.ofMinutes(1));
+    return job;
+  }
+
+  @Test
+  void missedRuns_areRepeatedOrDismissed() {
+    List<Instant> runs = new CopyOnWriteArrayList<>();
+    var unused = missThreeRuns(run -> runs.add(run.dueTime()));
     assertThat(run(0, "problems")).contains("JOB_FAILED");
     assertThat(run(0, "jobs")).contains("MISSED", "1970-01-01T02:00:00Z  1970-01-03T02:00:00Z");
     assertThat(run(0, "partitions")).contains("job:settle", "[0]");

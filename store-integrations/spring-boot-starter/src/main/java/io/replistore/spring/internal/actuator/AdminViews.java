@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/** The views of {@link Admin}. They mask no recipe's name, because the overview shows those too. */
+/** The views of {@link Admin}. They mask no recipe's name, because scripts for 0.5.0 read those. */
 final class AdminViews {
   static final List<LockKind> LOCKS =
       List.of(LockKind.LOCK, LockKind.READ_WRITE_LOCK, LockKind.SEMAPHORE);
@@ -50,7 +50,11 @@ final class AdminViews {
   private AdminViews() {}
 
   private static Map<String, Object> problems(Caller caller, Parameters request) {
-    return Map.of("items", caller.admin().problems().stream().map(Attention::json).toList());
+    return Map.of(
+        "items",
+        caller.admin().problems().stream()
+            .map(one -> Attention.json(one, caller.mask().isShown()))
+            .toList());
   }
 
   private static Map<String, Object> locks(Caller caller, Parameters request, List<LockKind> all) {

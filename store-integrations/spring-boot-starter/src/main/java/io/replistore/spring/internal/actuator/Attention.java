@@ -4,6 +4,7 @@ import io.replistore.api.admin.Problem;
 import io.replistore.api.admin.Problem.Kind;
 import io.replistore.api.admin.Problem.Severity;
 import io.replistore.api.internal.ProblemCheck;
+import io.replistore.api.internal.SensitiveFields;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -19,7 +20,10 @@ final class Attention {
 
   private Attention() {}
 
-  /** The overview's list. Scripts expect it to be empty for a healthy application. */
+  /**
+   * The overview's list, which is the same for every caller. Scripts expect it to be empty for a
+   * healthy application.
+   */
   static List<Map<String, Object>> of(List<Problem> problems) {
     List<Map<String, Object>> listed = new ArrayList<>();
     Map<String, Integer> counts = new HashMap<>();
@@ -31,7 +35,7 @@ final class Attention {
         if (count <= PROBLEMS_MAX + 1) {
           listed.add(
               new Fields()
-                  .put("problem", problem.description() + more)
+                  .put("problem", description(problem, false) + more)
                   .put("see", see(problem))
                   .toMap());
         }
@@ -49,18 +53,24 @@ final class Attention {
   }
 
   /** Has the same fields and values as the gateway's JSON, and {@code see}. */
-  static Map<String, Object> json(Problem problem) {
+  static Map<String, Object> json(Problem problem, boolean showsValues) {
     return new Fields()
         .put("kind", problem.kind().name())
         .put("severity", problem.severity().name())
         .put("namespace", problem.namespace())
         .put("name", problem.name())
         .put("recipeKind", problem.recipeKind())
-        .put("description", problem.description())
+        .put("description", description(problem, showsValues))
         .put("code", problem.code())
         .put("runbook", problem.runbook())
         .put("see", see(problem))
         .toMap();
+  }
+
+  private static String description(Problem problem, boolean showsValues) {
+    return showsValues || !ProblemCheck.isHealth(problem)
+        ? problem.description()
+        : SensitiveFields.maskDetails(problem.description());
   }
 
   private static String see(Problem problem) {

@@ -6,6 +6,7 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.admin.JobSummary;
 import io.replistore.api.admin.Problem;
 import io.replistore.api.internal.ProblemRules;
+import io.replistore.api.internal.SensitiveFields;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.time.ManualTicker;
 import java.time.Duration;
@@ -64,6 +65,18 @@ class OverviewTest {
             Instant.now());
 
     assertThat(Attention.of(found)).hasSize(problems);
+  }
+
+  @Test
+  void healthDetails_followShowValues_andAreNeverInTheOverview() {
+    String text = "the disk is slow" + SensitiveFields.DETAILS + "/data";
+    Problem slow =
+        new Problem(Problem.Kind.UNCHECKED, Problem.Severity.WARNING, "", "SLOW_DISK", "", text);
+
+    assertThat(Attention.json(slow, true)).containsEntry("description", text);
+    assertThat(List.of(Attention.json(slow, false), Attention.of(List.of(slow)).get(0)))
+        .allSatisfy(
+            json -> assertThat(json.toString()).contains("is slow").doesNotContain("/data"));
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.replistore.raft.internal.control.bootstrap;
 
 import io.replistore.api.cluster.MemberId;
+import io.replistore.api.internal.HealthReasons;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.identity.RecoveryPoint;
 import io.replistore.raft.internal.common.peers.KnownPeers;
@@ -47,7 +48,8 @@ public final class MissingQuorum {
   private String admission() {
     List<MemberId> informed =
         members.others().stream().filter(id -> peers.state(id).mayHaveData()).toList();
-    return "this member has no data and is waiting for a leader to admit it; "
+    return HealthReasons.NO_OWN_DATA
+        + " and is waiting for a leader to admit it; "
         + (informed.isEmpty()
             ? "start the members that have data. If their data is lost, restart all initial members with empty directories, or "
                 + GUIDE
@@ -90,7 +92,8 @@ public final class MissingQuorum {
       return Optional.of(
           "a majority of the cluster has lost its data: "
               + empty
-              + " restarted with empty directories. Bring back one of the original directories, or "
+              + HealthReasons.EMPTY_VOTERS
+              + ". Bring back one of the original directories, or "
               + GUIDE
               + howToForce());
     }
@@ -98,11 +101,12 @@ public final class MissingQuorum {
     addIfAny(findings, silent, " unreachable");
     addIfAny(findings, stopped, " stopped after a failure");
     addIfAny(findings, damaged, " damaged");
-    addIfAny(findings, empty, " restarted with empty directories");
+    addIfAny(findings, empty, HealthReasons.EMPTY_VOTERS);
     String remedy;
     if (!leavesMajority(damaged.size() + empty.size())) {
       remedy =
-          "A repair needs a healthy majority, so the cluster does not resume by itself. Stop all members, compare their directories with 'replistore inspect', and run 'replistore recover' on the one with the newest data; "
+          HealthReasons.NO_REPAIR
+              + ", so the cluster does not resume by itself. Stop all members, compare their directories with 'replistore inspect', and run 'replistore recover' on the one with the newest data; "
               + GUIDE;
     } else if (stopped.isEmpty()) {
       remedy = "Start the members that have data, or fix the network";
