@@ -145,8 +145,8 @@ final class ObservedStart implements ApplicationListener<ApplicationEvent> {
     try {
       return new ConfigVersion<>(reader.read(mixed), revision);
     } catch (RuntimeException e) {
-      return new ConfigVersion<>(
-          properties(mixed), revision); // The bean's failure names more suspects.
+      // The bean's failure will name more suspects.
+      return new ConfigVersion<>(properties(mixed), revision);
     }
   }
 
