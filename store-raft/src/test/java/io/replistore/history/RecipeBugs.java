@@ -15,7 +15,9 @@ import io.replistore.history.traffic.Endpoint;
 import io.replistore.history.traffic.ForwardingEndpoint;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
 
 /** Stores whose recipes violate their guarantees. */
@@ -108,8 +110,16 @@ final class RecipeBugs {
             target instanceof Stm stm && method.equals("run")
                 ? stm.run(
                     o -> o.isolation(Isolation.READ_COMMITTED),
-                    (StmAction<RuntimeException>) arguments[0])
+                    slowly((StmAction<RuntimeException>) arguments[0]))
                 : NOT_INTERCEPTED);
+  }
+
+  /** In simulated time, two transactions would otherwise overlap only in a few schedules. */
+  private static StmAction<RuntimeException> slowly(StmAction<RuntimeException> action) {
+    return transaction -> {
+      action.run(transaction);
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
+    };
   }
 
   /** A compare-and-set of a key space sets without comparing. */

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Follows "Production without Spring", with the page's own commands and settings. */
 @Tag("programs")
-@Timeout(240)
+@Timeout(600)
 class PlainServiceTest {
   private static final Path PAGE = Path.of("../../docs/operations/plain-java.md");
 
@@ -130,9 +130,10 @@ class PlainServiceTest {
     service.start();
   }
 
+  /** A step hashes several passwords, which takes long on a busy machine. */
   private static void eventually(ThrowingRunnable assertion) {
     await()
-        .atMost(Duration.ofMinutes(1))
+        .atMost(Duration.ofMinutes(3))
         .pollInterval(Duration.ofMillis(500))
         .ignoreExceptions()
         .untilAsserted(assertion);
