@@ -19,7 +19,7 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
 
 /** Finds the key that supplies each property, among the several that may spell its name. */
 final class KeyMatches {
-  /** Relaxed names drop other characters, but the environment tells such names apart. */
+  /** Relaxed names drop other characters, but the environment distinguishes such names. */
   private static final Pattern RELAXED = Pattern.compile("[\\w.\\[\\]-]+");
 
   /**
@@ -73,7 +73,7 @@ final class KeyMatches {
 
   /** Each stored key, and each listed declaration that no key supplies. */
   static List<Match> of(StoredProperties stored, List<Declaration> declarations) {
-    // With the keys as its values, Spring's own lookup tells which of them wins.
+    // With the keys as its values, Spring's own lookup returns the key that wins.
     Map<String, Object> keys = new LinkedHashMap<>();
     Map<String, Entry> entries = new HashMap<>();
     for (Entry entry : stored.entries()) {
