@@ -117,10 +117,9 @@ final class JobChecker {
   private final Map<String, StepBack> stepBacks = new HashMap<>();
   private final List<Call> tenure = new ArrayList<>();
   private Set<Instant> listed = Set.of();
+  private int handOvers;
 
-  /**
-   * Hand-overs are not checked until {@link #disturbed} has been called, and the unrest is over.
-   */
+  /** Hand-overs are checked after {@link #calm}, or once the unrest of a disturbance is over. */
   private Instant calmFrom = Instant.MAX;
 
   JobChecker(Simulation simulation, Job job) {
@@ -177,6 +176,7 @@ final class JobChecker {
     if (!last.token.equals(call.token)) {
       if (call.count == 0 && last.count == 0 && last.start.isAfter(calmFrom)) {
         checkStepBack(last, call);
+        handOvers++;
       }
       tenure.clear();
     }
@@ -200,6 +200,16 @@ final class JobChecker {
       // The decision may precede the last call, which it then waits for.
       stepBacks.put(last.instance, new StepBack(last.start.minusSeconds(1), backoff));
     }
+  }
+
+  /** From now on, only failed runs may move the job. */
+  void calm() {
+    calmFrom = Instant.now();
+  }
+
+  /** How many hand-overs have been checked. */
+  int handOvers() {
+    return handOvers;
   }
 
   /** An instance has started or stopped, or a call has timed out. Any of these may move the job. */

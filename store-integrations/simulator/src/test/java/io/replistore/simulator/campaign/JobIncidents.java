@@ -115,6 +115,34 @@ final class JobIncidents {
     requireNoRepetition("unrecorded", daily);
   }
 
+  /** A job that fails on each instance moves no more often than its backoff allows. */
+  void failEverywhere() {
+    operator.redeploy(config -> {});
+    JobChecker.Job job = new JobChecker.Job(true, Duration.ofSeconds(3), false);
+    JobChecker checker = new JobChecker(operator.simulation, job);
+    List<Runnable> stops = new ArrayList<>();
+    for (String name : List.of("first", "second")) {
+      SimulatedMember host = operator.dice.pick(operator.cluster.members());
+      LossyInstance instance =
+          host.call(() -> new LossyInstance(operator.dice, host.store(), name));
+      JobHandler handler =
+          run -> {
+            checker.started(name, 0, run).ended(false, true);
+            throw new IllegalStateException("the partner is down");
+          };
+      ScheduledJob scheduled =
+          host.call(() -> instance.recipes.schedule("failing", job.schedule(), handler));
+      stops.add(() -> operator.on(host, store -> scheduled.close()));
+      stops.add(() -> operator.on(host, store -> instance.close()));
+    }
+    checker.calm();
+    // Only the third backoff outlasts the absences of both instances, but a long wait is expensive.
+    operator.simulation.sleep(Duration.ofSeconds(operator.dice.oneIn(2) ? 360 : 40));
+    assertThat(checker.handOvers()).as("13.6: the hand-overs").isPositive();
+    checker.disturbed();
+    stops.forEach(Runnable::run);
+  }
+
   /** A job is handed over between two ticks. */
   void handOverAfterSuccess() {
     operator.redeploy(config -> {});

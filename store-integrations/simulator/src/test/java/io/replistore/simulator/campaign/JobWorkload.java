@@ -4,6 +4,7 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.admin.Admin;
 import io.replistore.api.admin.JobSummary;
 import io.replistore.api.admin.LockKind;
+import io.replistore.api.coordination.FencingToken;
 import io.replistore.api.coordination.JobOptions;
 import io.replistore.api.coordination.JobRun;
 import io.replistore.api.coordination.Leadership;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -27,7 +29,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A scheduled job and a leader worker run on one instance at a time, although one instance may keep
  * failing. A {@link JobChecker} checks that no run starts too often or too early, and that no tick
- * is lost. After the faults, healthy instances do all the work.
+ * is lost, also while instances disagree about the number of partitions. After the faults, healthy
+ * instances do all the work.
  */
 final class JobWorkload extends RecipeWorkload {
   private static final String NAME = "job";
@@ -38,7 +41,8 @@ final class JobWorkload extends RecipeWorkload {
 
   private static final int SERIES_NEAR_MAX = 7;
 
-  private final int partitions = oneIn(2) ? 0 : 3;
+  private int partitions = oneIn(2) ? 0 : 3;
+  private final boolean changesPartitions = oneIn(3);
   private final boolean hasTicks = !oneIn(3);
   private final boolean catchesUp = !oneIn(3);
   private final boolean reschedules = oneIn(2);
@@ -47,19 +51,20 @@ final class JobWorkload extends RecipeWorkload {
   private final JobChecker.Job job =
       new JobChecker.Job(
           hasTicks,
-          partitions == 0 && !(hasTicks && catchesUp) && oneIn(2)
+          !(hasTicks && catchesUp) && (changesPartitions || (partitions == 0 && oneIn(2)))
               ? PERIOD.multipliedBy(10)
               : PERIOD,
           catchesUp);
 
   /** Only then does the store record each run, by a clock that all instances share. */
-  private final boolean isExact = job.recordsEachRun() && partitions == 0;
+  private final boolean isExact = job.recordsEachRun();
 
   private final JobChecker checker = new JobChecker(simulation, job);
-  private final Map<Integer, Holders> owners = new TreeMap<>();
+  private final Map<String, Holders> owners = new TreeMap<>();
   private final Map<String, Holders.Holder> tenures = new TreeMap<>();
   private final Holders leaders = newHolders("the worker's election", 1);
   private final Set<Integer> succeeded = new TreeSet<>();
+  private final Set<FencingToken> terms = new HashSet<>();
   private boolean hasLed;
 
   /** The name of the instance whose handlers always throw; empty until one has started. */
@@ -83,23 +88,32 @@ final class JobWorkload extends RecipeWorkload {
     final ReplicatedStore store;
     final List<AutoCloseable> work = new ArrayList<>();
     @Nullable SessionRecipes session;
+    int count;
 
     Instance(ReplicatedStore store) {
       this.store = store;
     }
 
     void act(SessionRecipes current) {
-      if (current.equals(session) && !(reschedules && !areFaultsOver && oneIn(15))) {
+      if (changesPartitions && !areFaultsOver && oneIn(30)) {
+        partitions = List.of(0, 2, 3).get(random.nextInt(3));
+        simulation.note("the job's next release has " + partitions + " partitions");
+      }
+      boolean upgrades = count != partitions && (areFaultsOver || oneIn(8));
+      if (current.equals(session) && !upgrades && !(reschedules && !areFaultsOver && oneIn(15))) {
         return;
       }
       session = null;
       work.forEach(JobWorkload::close);
       work.clear();
+      int deployed = partitions;
+      count = deployed;
       try {
         work.add(
             own(
                 store,
-                current.schedule(NAME, job.schedule(), run -> run(store, run), this::options)));
+                current.schedule(
+                    NAME, job.schedule(), run -> run(store, deployed, run), this::options)));
         work.add(own(store, current.election(NAME).worker(leadership -> lead(store, leadership))));
         session = current;
       } catch (HoldLostException e) {
@@ -109,7 +123,7 @@ final class JobWorkload extends RecipeWorkload {
 
     private JobOptions options(JobOptions defaults) {
       return defaults
-          .partitions(partitions)
+          .partitions(count)
           .catchUp(catchesUp ? Duration.ofHours(1) : Duration.ZERO)
           .runTimeout(Duration.ofSeconds(8))
           .drainTimeout(Duration.ofSeconds(2));
@@ -158,20 +172,17 @@ final class JobWorkload extends RecipeWorkload {
     defect.accept(store);
   }
 
-  private void run(ReplicatedStore store, JobRun run) throws InterruptedException {
+  private void run(ReplicatedStore store, int count, JobRun run) throws InterruptedException {
     // A job that reads its due time keeps each tick of a downtime.
     var unused = run.dueTime();
+    String partition = "partition " + run.partition() + " of " + count;
     Holders.Holder owner =
         tenures.computeIfAbsent(
-            run.partition() + "/" + run.token(),
-            first ->
-                owners
-                    .computeIfAbsent(
-                        run.partition(), number -> newHolders("partition " + number, 1))
-                    .add(run, 1));
+            partition + "/" + run.token(),
+            first -> owners.computeIfAbsent(partition, name -> newHolders(name, 1)).add(run, 1));
     JobChecker.Call call =
         owner.observe() && isExact && !clocks.allowOverlap()
-            ? checker.started(store.cluster().self().name(), partitions, run)
+            ? checker.started(store.cluster().self().name(), count, run)
             : null;
     try {
       misbehave(store);
@@ -183,13 +194,14 @@ final class JobWorkload extends RecipeWorkload {
     criticalStep(store);
     Thread.sleep(random.nextInt(areFaultsOver ? 20 : oneIn(12) ? 3_000 : 100));
     owner.observe();
-    if (owner.write(store)) {
+    if (owner.write(store) && count == partitions) {
       succeeded.add(run.partition());
     }
     checker.returned(run);
   }
 
   private void lead(ReplicatedStore store, Leadership leadership) throws InterruptedException {
+    check(terms.add(leadership.token()), "14.1: a leadership has a second call");
     Holders.Holder leader = leaders.add(leadership, 1);
     do {
       misbehave(store);
@@ -247,7 +259,7 @@ final class JobWorkload extends RecipeWorkload {
           "the job has succeeded only for " + succeeded + "; a worker has led: " + hasLed);
       simulation.sleep(PERIOD);
     }
-    if (isExact && hasTicks && !clocks.allowOverlap()) {
+    if (isExact && hasTicks && partitions == 0 && !clocks.allowOverlap()) {
       eventually("a success is recorded", () -> checkNoRunIsLost(calm));
     }
     stop();

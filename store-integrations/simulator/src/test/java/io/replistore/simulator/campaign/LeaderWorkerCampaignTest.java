@@ -56,6 +56,11 @@ class LeaderWorkerCampaignTest {
       return leadership != null && leadership.isHeld();
     }
 
+    /** A worker that resigns too early no longer leads, so only a fault excuses an overlap. */
+    boolean excludesOthers() {
+      return leads() || (running != null && !isLossy && !isDisconnected());
+    }
+
     void restart() {
       isClosing = true;
       worker.close();
@@ -66,7 +71,7 @@ class LeaderWorkerCampaignTest {
     private void lead(Leadership leadership) throws InterruptedException {
       check(running == null, "14.1: " + name + " runs two handlers");
       check(
-          instances.stream().noneMatch(other -> other.leads()),
+          instances.stream().noneMatch(Instance::excludesOthers),
           "14.1: " + name + " leads before the previous handler has returned");
       check(leadership.token().value() > lastToken, "14.1: a leadership has a second call");
       check(simulation.elapsed().compareTo(notBefore) >= 0, "14.3: " + name + " skips its pause");

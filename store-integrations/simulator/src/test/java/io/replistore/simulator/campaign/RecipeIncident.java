@@ -14,6 +14,9 @@ enum RecipeIncident {
   SUCCEEDED_TICK,
   HUNG_RUN,
   UNRECORDED_RUN,
+  FAILING_JOB,
+  BAD_ITEMS,
+  CLOSED_LEADER,
   HUNG_LEADER,
   STALLED_LISTENER,
   LOST_HISTORY,
@@ -56,6 +59,9 @@ enum RecipeIncident {
       case SUCCEEDED_TICK -> jobs.handOverAfterSuccess();
       case HUNG_RUN -> jobs.hangRun();
       case UNRECORDED_RUN -> jobs.finishInFullStore();
+      case FAILING_JOB -> jobs.failEverywhere();
+      case BAD_ITEMS -> new WorkerIncidents(operator).mixBadItems();
+      case CLOSED_LEADER -> new WorkerIncidents(operator).closeLeader();
       case HUNG_LEADER -> holders.hangLeader();
       case STALLED_LISTENER -> holders.stallListener();
       case LOST_HISTORY -> configs.changeUnobserved();
