@@ -62,7 +62,11 @@ public interface Admin {
    */
   default List<Problem> problems() {
     ProblemCheck check = new ProblemCheck(Instant.now(), revision -> Optional.empty());
-    check.recipes(this, "");
+    check.recipes(
+        new ProblemCheck.Lists(
+            this::jobs, this::partitionGroups, this::configurations, this::queues, this::locks),
+        new ProblemCheck.Facts() {},
+        "");
     return check.problems();
   }
 

@@ -2,7 +2,6 @@ package io.replistore.api.internal;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
-import io.replistore.api.admin.Admin;
 import io.replistore.api.admin.ConfigStatus;
 import io.replistore.api.admin.JobSummary;
 import io.replistore.api.admin.LockKind;
@@ -13,6 +12,7 @@ import io.replistore.api.admin.PartitionGroupStatus;
 import io.replistore.api.admin.Problem;
 import io.replistore.api.admin.Problem.Severity;
 import io.replistore.api.admin.QueueKind;
+import io.replistore.api.admin.QueueStatus;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.RequestException;
 import io.replistore.api.error.StoreException;
@@ -25,12 +25,13 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** One call of {@link Admin#problems}: reads the lists within limits. Not thread-safe. */
+/** One call of {@code Admin.problems}: reads the lists within limits. Not thread-safe. */
 public final class ProblemCheck {
   /** A client needs several requests per recipe. After this time, each list gets only one step. */
   private static final Duration TIME_MAX = Duration.ofSeconds(3);
@@ -46,7 +47,15 @@ public final class ProblemCheck {
   /** Once set, nothing more is read, as each request of a client would wait for its timeout. */
   private @Nullable String outage;
 
-  /** What the lists do not show. An {@link Admin} that knows it implements this interface. */
+  /** The lists of one namespace. */
+  public record Lists(
+      Function<UnaryOperator<PageOptions>, Page<JobSummary>> jobs,
+      Function<UnaryOperator<PageOptions>, Page<PartitionGroupStatus>> groups,
+      Function<UnaryOperator<PageOptions>, Page<ConfigStatus>> configurations,
+      BiFunction<QueueKind, UnaryOperator<PageOptions>, Page<QueueStatus>> queues,
+      BiFunction<LockKind, UnaryOperator<PageOptions>, Page<LockStatus>> locks) {}
+
+  /** What the lists do not show. An {@code Admin} that knows it implements this interface. */
   public interface Facts {
     /** Whether an instance may still run {@code job}. */
     default boolean isScheduled(JobSummary job) {
@@ -100,22 +109,22 @@ public final class ProblemCheck {
     return System.nanoTime() - deadlineNanos < 0;
   }
 
-  /** Checks the recipes that {@code admin} lists. */
-  public void recipes(Admin admin, String namespace) {
-    Facts facts = admin instanceof Facts known ? known : new Facts() {};
+  /** Checks the recipes of one namespace. */
+  public void recipes(Lists lists, Facts facts, String namespace) {
     ProblemRules rules = new ProblemRules(namespace, found::add);
-    each(rules, "jobs", admin::jobs, job -> rules.job(job, now, facts::isScheduled));
-    each(rules, "partitions", admin::partitionGroups, group -> rules.group(group, facts));
+    each(rules, "jobs", lists.jobs(), job -> rules.job(job, now, facts::isScheduled));
+    each(rules, "partitions", lists.groups(), group -> rules.group(group, facts));
     each(
         rules,
         "configurations",
-        admin::configurations,
+        lists.configurations(),
         status -> rules.configuration(status, ages.apply(status.revision()), facts));
     for (QueueKind kind : QueueKind.values()) {
-      each(rules, "queues", page -> admin.queues(kind, page), rules::queue);
+      each(rules, "queues", page -> lists.queues().apply(kind, page), rules::queue);
     }
     for (LockKind kind : EnumSet.complementOf(EnumSet.of(LockKind.ELECTION))) {
-      each(rules, "locks", page -> admin.locks(kind, page), lock -> rules.lock(lock, facts));
+      each(
+          rules, "locks", page -> lists.locks().apply(kind, page), lock -> rules.lock(lock, facts));
     }
   }
 

@@ -1,30 +1,32 @@
 package io.replistore.raft.internal;
 
-import io.replistore.api.StoreLimits;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.core.BackupFolder;
 import io.replistore.core.settings.Settings;
 import io.replistore.core.util.HostPort;
 import io.replistore.raft.Discovery;
-import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.TlsConfig;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
 
-/** Passes properties to the builder of a member, with or without Spring. */
-public final class MemberOptions {
-  private MemberOptions() {}
+/** Passes the properties that need a conversion to the setters of a member's builder. */
+public record MemberOptions(
+    Consumer<Discovery> discover,
+    ObjIntConsumer<String> alsoBind,
+    Consumer<TlsConfig> tls,
+    Consumer<BackupFolder> restoreFrom) {
 
-  public static RaftStoreConfig.Builder apply(
-      Settings settings, RaftStoreConfig.Builder builder, StoreLimits limits) {
+  public void apply(Settings settings) {
     // A port alone means this host.
     settings
         .get("discover", String.class)
         .map(text -> parse("discover", text.matches("\\+?\\d+") ? ":" + text : text))
-        .ifPresent(name -> builder.discover(Discovery.dns(name.host(), name.port())));
+        .ifPresent(name -> discover.accept(Discovery.dns(name.host(), name.port())));
     for (Object text : settings.get("also-bind", List.class).orElse(List.of())) {
       HostPort further = parse("also-bind", text.toString());
-      builder.alsoBind(further.host(), further.port());
+      alsoBind.accept(further.host(), further.port());
     }
     settings
         .get("tls.certificate", Path.class)
@@ -34,9 +36,8 @@ public final class MemberOptions {
                     certificate,
                     settings.required("tls.private-key", Path.class, "tls.certificate"),
                     settings.required("tls.trusted-ca", Path.class, "tls.certificate")))
-        .ifPresent(builder::tls);
-    settings.get("restore-from", Path.class).map(BackupFolder::new).ifPresent(builder::restoreFrom);
-    return settings.applyTo(RaftStoreConfig.Builder.class, builder, limits);
+        .ifPresent(tls);
+    settings.get("restore-from", Path.class).map(BackupFolder::new).ifPresent(restoreFrom);
   }
 
   private static HostPort parse(String name, String address) {

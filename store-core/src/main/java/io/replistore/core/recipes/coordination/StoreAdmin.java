@@ -72,7 +72,7 @@ record StoreAdmin(ReplicatedStore store, AdminScope scope)
     ProblemCheck check = new ProblemCheck(now(), revision -> Optional.of(scope.ageOf(revision)));
     check.health(health);
     check.quota(store);
-    check.recipes(this, "");
+    checkRecipes(check, this, "");
     // A configuration that was never valid may have no history, so only its view reveals it.
     Set<Bytes> namespaces =
         new TreeSet<>(RejectedConfigs.of(scope.sessions()).namespacesIn(scope.store()));
@@ -90,10 +90,22 @@ record StoreAdmin(ReplicatedStore store, AdminScope scope)
             "namespaces", "there are more than " + checked + "; pass a namespace to check it");
         break;
       }
-      check.recipes(NamespaceAdmins.of(store, namespace, scope.options()), namespace.utf8());
+      checkRecipes(check, NamespaceAdmins.of(store, namespace, scope.options()), namespace.utf8());
       checked++;
     }
     return check.problems();
+  }
+
+  private static void checkRecipes(ProblemCheck check, Admin admin, String namespace) {
+    check.recipes(
+        new ProblemCheck.Lists(
+            admin::jobs,
+            admin::partitionGroups,
+            admin::configurations,
+            admin::queues,
+            admin::locks),
+        admin instanceof ProblemCheck.Facts known ? known : new ProblemCheck.Facts() {},
+        namespace);
   }
 
   private List<Problem> health() {

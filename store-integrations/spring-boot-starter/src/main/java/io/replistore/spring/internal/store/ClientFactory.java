@@ -45,7 +45,8 @@ final class ClientFactory {
       throw new InvalidConfigException(
           SECTION + "endpoints", "", "must be set if replistore.mode is \"client\"");
     }
-    return ClientOptions.apply(
-        written.settings(), RemoteStoreConfig.builder(), StoreLimits.DEFAULT);
+    RemoteStoreConfig.Builder config = RemoteStoreConfig.builder();
+    new ClientOptions(config::user, config::tls).apply(written.settings());
+    return written.settings().applyTo(RemoteStoreConfig.Builder.class, config, StoreLimits.DEFAULT);
   }
 }

@@ -103,7 +103,9 @@ public final class MemberFactory {
     if (tls.hasFiles() && tls.certificate() == null) {
       log.warn("replistore.tls.* is ignored because replistore.tls.certificate is not set");
     }
-    return MemberOptions.apply(written.settings(), config, StoreLimits.DEFAULT);
+    new MemberOptions(config::discover, config::alsoBind, config::tls, config::restoreFrom)
+        .apply(written.settings());
+    return written.settings().applyTo(RaftStoreConfig.Builder.class, config, StoreLimits.DEFAULT);
   }
 
   private static void required(String property, @Nullable Object value) {
