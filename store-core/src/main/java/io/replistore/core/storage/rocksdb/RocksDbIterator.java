@@ -18,9 +18,14 @@ final class RocksDbIterator implements StorageIterator {
   private static final int BUFFER_BYTES = 2 << 10;
 
   private final RocksDbSnapshot snapshot;
+  private final Table table;
   private final byte[] from;
   private final byte @Nullable [] to;
   private final boolean descending;
+
+  /** Whether the {@link CacheFiller} learns of the seeks. */
+  private final boolean isSampled;
+
   private final NativeHandles handles = new NativeHandles();
   private final RocksIterator iterator;
 
@@ -40,11 +45,7 @@ final class RocksDbIterator implements StorageIterator {
     ASCENDING,
     DESCENDING,
 
-    /**
-     * Ascending, without filling the block cache. glibc keeps freed blocks in the arena of the
-     * thread that has read them, so each thread that refills the cache adds the cache's size to the
-     * resident memory.
-     */
+    /** Ascending, and adds nothing to the block cache. */
     SCAN
   }
 
@@ -52,13 +53,16 @@ final class RocksDbIterator implements StorageIterator {
   RocksDbIterator(
       RocksDbSnapshot snapshot, Table table, byte[] from, byte @Nullable [] to, Mode mode) {
     this.snapshot = snapshot;
+    this.table = table;
     this.from = from;
     this.to = to;
     this.descending = mode == Mode.DESCENDING;
+    boolean isWriter = snapshot.filler().isWriter();
+    this.isSampled = mode != Mode.SCAN && !isWriter;
     RocksDatabase database = snapshot.database();
     try {
-      this.iterator =
-          handles.own(database.db().newIterator(database.family(table), readOptions(to, mode)));
+      ReadOptions options = bounded(snapshot.readOptions(mode != Mode.SCAN && isWriter));
+      this.iterator = handles.own(database.db().newIterator(database.family(table), options));
     } catch (RuntimeException | Error e) {
       handles.close();
       throw e;
@@ -70,19 +74,13 @@ final class RocksDbIterator implements StorageIterator {
    * while looking for the next live entry. In ascending order, the lower bound is enforced by
    * {@link #seek}, which is cheaper.
    */
-  private ReadOptions readOptions(byte @Nullable [] to, Mode mode) {
-    if (to == null && mode == Mode.ASCENDING) {
-      return snapshot.readOptions();
+  private ReadOptions bounded(ReadOptions unbounded) {
+    if (to == null) {
+      return unbounded;
     }
-    ReadOptions options = handles.own(new ReadOptions(snapshot.readOptions()));
-    if (to != null) {
-      options.setIterateUpperBound(handles.own(new Slice(to)));
-    }
-    return switch (mode) {
-      case ASCENDING -> options;
-      case DESCENDING -> options.setIterateLowerBound(handles.own(new Slice(from)));
-      case SCAN -> options.setFillCache(false);
-    };
+    ReadOptions options = handles.own(new ReadOptions(unbounded));
+    options.setIterateUpperBound(handles.own(new Slice(to)));
+    return descending ? options.setIterateLowerBound(handles.own(new Slice(from))) : options;
   }
 
   @Override
@@ -111,16 +109,18 @@ final class RocksDbIterator implements StorageIterator {
     isPositioned = true;
     if (descending) {
       iterator.seekForPrev(key); // RocksDB enforces both bounds.
-      arrive();
-      return;
+    } else {
+      byte[] target = Arrays.compareUnsigned(key, from) < 0 ? from : key;
+      if (to != null && Arrays.compareUnsigned(target, to) >= 0) {
+        valid = false;
+        return;
+      }
+      iterator.seek(target);
     }
-    byte[] target = Arrays.compareUnsigned(key, from) < 0 ? from : key;
-    if (to != null && Arrays.compareUnsigned(target, to) >= 0) {
-      valid = false;
-      return;
-    }
-    iterator.seek(target);
     arrive();
+    if (valid && isSampled) {
+      snapshot.filler().onRead(table, this::key);
+    }
   }
 
   /**

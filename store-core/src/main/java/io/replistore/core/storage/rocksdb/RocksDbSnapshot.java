@@ -19,14 +19,18 @@ final class RocksDbSnapshot implements StorageSnapshot {
   private final Path directory;
   private final RocksDatabase database;
   private final Snapshot snapshot;
-  private final ReadOptions readOptions;
+  private final CacheFiller filler;
+  private final ReadOptions filling;
+  private final ReadOptions notFilling;
 
   /** Takes over the caller's reference to {@code database}. */
-  RocksDbSnapshot(Path directory, RocksDatabase database) {
+  RocksDbSnapshot(Path directory, RocksDatabase database, CacheFiller filler) {
     this.directory = directory;
     this.database = database;
     this.snapshot = database.db().getSnapshot();
-    this.readOptions = new ReadOptions().setSnapshot(snapshot);
+    this.filler = filler;
+    this.filling = new ReadOptions().setSnapshot(snapshot);
+    this.notFilling = new ReadOptions(filling).setFillCache(false);
   }
 
   @Override
@@ -34,6 +38,8 @@ final class RocksDbSnapshot implements StorageSnapshot {
     acquire();
     try {
       ColumnFamilyHandle family = database.family(table);
+      boolean fills = filler.isWriter();
+      ReadOptions readOptions = readOptions(fills);
       if (table == Table.INDEX || table == Table.LEASES) {
         // Lookups often miss. On a miss, `get` throws an exception inside the native code, which
         // costs more than the lookup.
@@ -45,6 +51,9 @@ final class RocksDbSnapshot implements StorageSnapshot {
         if (inMemory != null && inMemory.length > 0) { // empty if it has to be read from disk
           return inMemory;
         }
+      }
+      if (!fills) {
+        filler.onRead(table, () -> key);
       }
       return database.db().get(family, readOptions, key);
     } catch (RocksDBException e) {
@@ -98,8 +107,12 @@ final class RocksDbSnapshot implements StorageSnapshot {
     return database;
   }
 
-  ReadOptions readOptions() {
-    return readOptions;
+  CacheFiller filler() {
+    return filler;
+  }
+
+  ReadOptions readOptions(boolean fillsCache) {
+    return fillsCache ? filling : notFilling;
   }
 
   @Override
@@ -108,7 +121,8 @@ final class RocksDbSnapshot implements StorageSnapshot {
   }
 
   private void free() {
-    readOptions.close();
+    filling.close();
+    notFilling.close();
     database.db().releaseSnapshot(snapshot);
     database.uses().release();
   }

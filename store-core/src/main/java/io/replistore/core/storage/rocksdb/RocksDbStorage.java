@@ -40,6 +40,7 @@ public final class RocksDbStorage implements OrderedStorage {
   private final RocksDbOptions options;
   private final Duration readersTimeout;
   private final DatabaseDirectory directory;
+  private final CacheFiller filler = new CacheFiller(this::fillCache);
 
   /** Replaced by a restore. When it is closed, the storage is closed. */
   private volatile RocksDatabase database;
@@ -77,7 +78,7 @@ public final class RocksDbStorage implements OrderedStorage {
       DatabaseDirectory held = DatabaseDirectory.open(root);
       try {
         RocksDatabase database = RocksDatabase.open(held.live(), options, held.isNew());
-        return new RocksDbStorage(options, readersTimeout, held, database);
+        return new RocksDbStorage(options, readersTimeout, held, database).started();
       } catch (RocksDBException | IOException | RuntimeException | Error e) {
         held.close();
         throw e;
@@ -86,6 +87,30 @@ public final class RocksDbStorage implements OrderedStorage {
       throw RocksDbFailures.opening(root, e);
     } catch (IOException e) {
       throw RocksDbFailures.of(root, e);
+    }
+  }
+
+  private RocksDbStorage started() {
+    try {
+      filler.start();
+      return this;
+    } catch (RuntimeException | Error e) {
+      database.close();
+      throw e;
+    }
+  }
+
+  private void fillCache(CacheFiller.Read read) {
+    RocksDatabase current = database;
+    if (!current.uses().tryAcquire()) {
+      return;
+    }
+    try {
+      current.db().get(current.family(read.table()), read.key(), new byte[0]);
+    } catch (RocksDBException e) {
+      log.debug("could not cache a block; its readers report the failure path={}", root, e);
+    } finally {
+      current.uses().release();
     }
   }
 
@@ -103,7 +128,7 @@ public final class RocksDbStorage implements OrderedStorage {
 
   @Override
   public StorageSnapshot snapshot() {
-    return new RocksDbSnapshot(root, acquire());
+    return new RocksDbSnapshot(root, acquire(), filler);
   }
 
   @Override
@@ -115,6 +140,7 @@ public final class RocksDbStorage implements OrderedStorage {
   public void commit(StorageBatch batch) {
     RocksDatabase current = acquire();
     try {
+      filler.onCommit();
       ((RocksDbBatch) batch).commit();
     } finally {
       current.uses().release();
@@ -291,7 +317,9 @@ public final class RocksDbStorage implements OrderedStorage {
   @Override
   public void close() {
     database.close();
-    if (!database.uses().awaitFreed(readersTimeout)) {
+    boolean isFreed = database.uses().awaitFreed(readersTimeout);
+    filler.close(isFreed ? readersTimeout : Duration.ZERO);
+    if (!isFreed) {
       log.warn(
           "storage closed with reads in progress; native memory is freed when they finish path={}",
           root);

@@ -1,6 +1,7 @@
 package io.replistore.core.storage.rocksdb;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.lease.LeaseId;
@@ -11,15 +12,25 @@ import io.replistore.core.mvcc.NoCommitListener;
 import io.replistore.core.mvcc.StateCopy;
 import io.replistore.core.mvcc.StoreHasher;
 import io.replistore.core.storage.OrderedStorage;
+import io.replistore.core.storage.StorageBatch;
+import io.replistore.core.storage.StorageIterator;
+import io.replistore.core.storage.StorageSnapshot;
 import io.replistore.core.storage.Table;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rocksdb.PerfContext;
+import org.rocksdb.PerfLevel;
+import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
-/** Background work that refills the block cache makes the resident memory grow with each run. */
+/** Each thread that refills the block cache adds to the resident memory. */
 class BlockCacheTest {
   private static final int REVISIONS = 20_000;
+  private static final int ROWS = 4_000;
 
   @Test
   void hashAndCompaction_readTheWholeHistory_doNotFillTheCache(@TempDir Path directory)
@@ -41,6 +52,85 @@ class BlockCacheTest {
       new Compactor(store, Runnable::run).start();
       assertThat(store.meta().compactedRevision()).isEqualTo(store.revision());
       assertThat(cachedBytes(storage)).as("after the compaction").isLessThan(limit);
+    }
+  }
+
+  @Test
+  void reads_onAnotherThreadThanTheWriter_addNoBlockThemselves_butBecomeCached(
+      @TempDir Path directory) throws Exception {
+    try (OrderedStorage storage = RocksDbStorage.open(directory, RocksDbOptions.DEFAULT)) {
+      CompletableFuture.runAsync(() -> writeRows(storage)).get();
+      long before = cachedBytes(storage);
+      try (StorageSnapshot snapshot = storage.snapshot()) {
+        assertThat(countRows(snapshot)).isEqualTo(ROWS);
+        assertThat(cachedBytes(storage)).as("after a range").isLessThan(before + (128 << 10));
+
+        assertThat(blocksRead(snapshot, () -> snapshot.get(Table.INDEX, row(0)))).isPositive();
+        awaitCached(snapshot, () -> snapshot.get(Table.INDEX, row(0)));
+        awaitCached(snapshot, () -> seek(snapshot, row(ROWS / 2)));
+      }
+    }
+  }
+
+  @Test
+  void reads_ofTheWriter_fillTheCache(@TempDir Path directory) throws RocksDBException {
+    try (OrderedStorage storage = RocksDbStorage.open(directory, RocksDbOptions.DEFAULT)) {
+      writeRows(storage);
+      try (StorageSnapshot snapshot = storage.snapshot()) {
+        assertThat(countRows(snapshot)).isEqualTo(ROWS);
+      }
+      assertThat(cachedBytes(storage)).isGreaterThan(ROWS * 1_000L);
+    }
+  }
+
+  private static void writeRows(OrderedStorage storage) {
+    try (StorageBatch batch = storage.newBatch()) {
+      for (int i = 0; i < ROWS; i++) {
+        batch.put(Table.INDEX, row(i), new byte[1_000]);
+      }
+      storage.commit(batch);
+    }
+    storage.flush();
+  }
+
+  private static byte[] row(int number) {
+    return ByteBuffer.allocate(Integer.BYTES).putInt(number).array();
+  }
+
+  private static int countRows(StorageSnapshot snapshot) {
+    int count = 0;
+    try (StorageIterator rows = snapshot.iterator(Table.INDEX, row(0), null)) {
+      for (; rows.isValid(); rows.next()) {
+        count++;
+      }
+    }
+    return count;
+  }
+
+  private static void seek(StorageSnapshot snapshot, byte[] key) {
+    try (StorageIterator rows = snapshot.iterator(Table.INDEX, key, null)) {
+      assertThat(rows.key()).isEqualTo(key);
+    }
+  }
+
+  private static void awaitCached(StorageSnapshot snapshot, Runnable read) {
+    await()
+        .pollInSameThread()
+        .pollInterval(Duration.ofMillis(1))
+        .until(() -> blocksRead(snapshot, read) == 0);
+  }
+
+  /** The number of blocks that {@code read} takes from files on the calling thread. */
+  private static long blocksRead(StorageSnapshot snapshot, Runnable read) {
+    RocksDB db = ((RocksDbSnapshot) snapshot).database().db();
+    db.setPerfLevel(PerfLevel.ENABLE_COUNT);
+    try {
+      PerfContext counts = db.getPerfContext();
+      counts.reset();
+      read.run();
+      return counts.getBlockReadCount();
+    } finally {
+      db.setPerfLevel(PerfLevel.DISABLE);
     }
   }
 

@@ -1,0 +1,84 @@
+package io.replistore.core.storage.rocksdb;
+
+import io.replistore.core.storage.Table;
+import io.replistore.core.util.DaemonThreadFactory;
+import java.time.Duration;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Limits the threads that fill the block cache to two. glibc keeps an evicted block in the arena of
+ * the thread that has read it, so each thread that fills the cache can add the cache's size to the
+ * resident memory.
+ *
+ * <p>The writer fills the cache with its own reads. All other threads only use the cache, and the
+ * filler's thread repeats a sample of their reads. So the blocks that are read often are cached
+ * even if nothing is written, above all those of the indexes and filters.
+ */
+final class CacheFiller {
+  /** One in this many reads is repeated. */
+  private static final int SAMPLE = 16;
+
+  /** Further samples are dropped, so that a reader never waits. */
+  private static final int QUEUED_MAX = 16;
+
+  record Read(Table table, byte[] key) {}
+
+  private final BlockingQueue<Read> sampled = new ArrayBlockingQueue<>(QUEUED_MAX);
+
+  /** Stays alive while idle, because a new thread might get another arena. */
+  private final Thread thread;
+
+  private volatile @Nullable Thread writer;
+
+  /** {@code fill} repeats a read so that it fills the cache. */
+  CacheFiller(Consumer<Read> fill) {
+    this.thread = DaemonThreadFactory.named("replistore-block-cache").newThread(() -> run(fill));
+  }
+
+  void start() {
+    thread.start();
+  }
+
+  /** Makes the calling thread the writer. */
+  void onCommit() {
+    writer = Thread.currentThread();
+  }
+
+  /** Whether the reads of the calling thread may fill the cache. */
+  boolean isWriter() {
+    return Thread.currentThread().equals(writer);
+  }
+
+  /** Reports a read that did not fill the cache. {@code key} is called only for a sample. */
+  void onRead(Table table, Supplier<byte[]> key) {
+    if (ThreadLocalRandom.current().nextInt(SAMPLE) == 0) {
+      boolean unused = sampled.offer(new Read(table, key.get()));
+    }
+  }
+
+  private void run(Consumer<Read> fill) {
+    try {
+      while (true) {
+        fill.accept(sampled.take());
+      }
+    } catch (InterruptedException closed) {
+      sampled.clear();
+    }
+  }
+
+  /** Stops the thread, and waits up to {@code timeout} for it to exit. */
+  void close(Duration timeout) {
+    thread.interrupt();
+    try {
+      TimeUnit.NANOSECONDS.timedJoin(thread, timeout.toNanos());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}
