@@ -18,9 +18,11 @@ import org.junit.jupiter.api.io.TempDir;
 @NeedsProcesses
 class StartupTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
+  private static final String READY = "ready";
 
   @Test
-  void firstPut_loadsNothingThatIsKnownToBeSlow(@TempDir Path temp) throws Exception {
+  void startAndFirstRequests_loadFewClasses_andNoneThatIsKnownToBeSlow(@TempDir Path temp)
+      throws Exception {
     Path output = temp.resolve("output");
     Process process =
         new ProcessBuilder(
@@ -47,9 +49,15 @@ class StartupTest {
         .filteredOn(
             line -> line.matches(".*\\.(DescriptorProtos|DefaultChannelId|PoolArena|Meter) .*"))
         .isEmpty();
+    // Without the warm-up, these requests load more than 200 classes.
+    assertThat(loaded.stream().dropWhile(line -> !line.equals(READY)))
+        .as("the classes that the first requests load")
+        .isNotEmpty()
+        .filteredOn(line -> line.matches(".* io.replistore.(api|core)\\..*"))
+        .hasSizeLessThan(50);
   }
 
-  /** Starts two members and writes once. */
+  /** Starts two members and makes the first requests. */
   public static void main(String[] args) throws IOException {
     String[] addresses = new String[2];
     InetAddress loopback = InetAddress.getByName("127.0.0.1");
@@ -61,7 +69,10 @@ class StartupTest {
     ReplicatedStore store = open(0, addresses, Path.of(args[0]));
     open(1, addresses, Path.of(args[0]));
     store.cluster().awaitReady(TIMEOUT);
+    System.out.println(READY);
     store.kv().put("key", "value");
+    store.kv().get("key");
+    store.coordination().lock("lock").lock(TIMEOUT).close();
     Runtime.getRuntime().halt(0); // Closing would save a snapshot, which needs the descriptors.
   }
 

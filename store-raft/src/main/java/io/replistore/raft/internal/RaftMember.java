@@ -72,7 +72,15 @@ public final class RaftMember {
   public static ReplicatedStore openStore(
       RaftStoreConfig config, Supplier<List<String>> alsoBind, Optional<Recovery> recovery) {
     MemberEnvironment real = MemberEnvironment.real(config, alsoBind);
-    return new RaftMember(config, real, SnapshotCounts::new, config.selfRepair(), recovery).store();
+    ReplicatedStore store =
+        new RaftMember(config, real, SnapshotCounts::new, config.selfRepair(), recovery).store();
+    try {
+      RequestWarmUp.runOnce();
+      return store;
+    } catch (Error e) {
+      store.close();
+      throw e;
+    }
   }
 
   /** Opens a member on the disk and the network of {@code environment}, without self-repair. */
