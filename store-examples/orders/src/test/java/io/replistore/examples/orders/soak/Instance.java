@@ -92,12 +92,22 @@ final class Instance {
 
   /** Forces a full collection. Empty if the process has exited meanwhile. */
   Optional<FullCollection> collectGarbage() throws IOException {
-    List<String> jcmd =
-        List.of(
-            Programs.ofJdk("jcmd"), "-J-XX:TieredStopAtLevel=1", Long.toString(pid()), "GC.run");
-    return Programs.start(log.resolveSibling("jcmd.txt"), jcmd).onExit().join().exitValue() == 0
+    return jcmd("GC.run", log.resolveSibling("jcmd.txt"))
         ? FullCollection.lastIn(Files.readString(gcLog))
         : Optional.empty();
+  }
+
+  /** Empty if the process has exited meanwhile. */
+  Optional<CHeap> cHeap() throws IOException {
+    Path info = log.resolveSibling("vm-info.txt");
+    Files.deleteIfExists(info);
+    return jcmd("VM.info", info) ? CHeap.in(Files.readString(info)) : Optional.empty();
+  }
+
+  private boolean jcmd(String command, Path output) {
+    List<String> jcmd =
+        List.of(Programs.ofJdk("jcmd"), "-J-XX:TieredStopAtLevel=1", Long.toString(pid()), command);
+    return Programs.start(output, jcmd).onExit().join().exitValue() == 0;
   }
 
   void start() {

@@ -51,6 +51,14 @@ class MeasurementsTest {
   }
 
   @Test
+  void nativeMemory_isSplitIntoUsedAndRetained() {
+    String info = "Swapped out: 0K\nC-Heap outstanding allocations: 17408K, retained: 2048K\n";
+
+    assertThat(CHeap.in(info)).contains(new CHeap(17, 2));
+    assertThat(CHeap.in("Swapped out: 0K")).isEmpty();
+  }
+
+  @Test
   void heap_isWhatTheLastForcedCollectionLeft() {
     String log =
         """

@@ -39,6 +39,9 @@ final class Resources implements AutoCloseable {
   private final NavigableMap<Instant, Double> disk = new ConcurrentSkipListMap<>();
   private final NavigableMap<Instant, Double> heap = new ConcurrentSkipListMap<>();
   private final Map<Instance, Double> latestHeap = new HashMap<>();
+  private final NavigableMap<Instant, Double> used = new ConcurrentSkipListMap<>();
+  private final NavigableMap<Instant, Double> retained = new ConcurrentSkipListMap<>();
+  private final Map<Instance, CHeap> latestCHeap = new HashMap<>();
   private final List<FullCollection> collections = new CopyOnWriteArrayList<>();
   private final Map<Instance, Usage> usages = new ConcurrentHashMap<>();
   private int turn;
@@ -70,8 +73,19 @@ final class Resources implements AutoCloseable {
                 latestHeap.put(instance, collection.heapMib());
                 heap.put(Instant.now(), Collections.max(latestHeap.values()));
               });
+      sampleCHeap(instance, running);
     } catch (IOException e) {
       // A restart is replacing the GC log.
+    }
+  }
+
+  private void sampleCHeap(Instance instance, List<Instance> running) throws IOException {
+    latestCHeap.keySet().retainAll(running);
+    instance.cHeap().ifPresent(sample -> latestCHeap.put(instance, sample));
+    Instant now = Instant.now();
+    for (CHeap sample : latestCHeap.values()) {
+      used.merge(now, sample.usedMib(), Math::max);
+      retained.merge(now, sample.retainedMib(), Math::max);
     }
   }
 
@@ -141,6 +155,9 @@ final class Resources implements AutoCloseable {
     return List.of(
         new Curve("heap after collections, MiB", heap, WARM_UP, 1.3),
         new Curve("native memory, MiB", nativeMemory, WARM_UP, 1.3),
+        new Curve("native memory in use (malloc), MiB", used, WARM_UP, 1.3),
+        // Falls and rises as RocksDB frees and reuses its buffers. The total above is judged.
+        new Curve("native memory retained by glibc, MiB", retained, WARM_UP, Double.MAX_VALUE),
         new Curve("threads", threads, WARM_UP, 1.3),
         new Curve(
             "descriptors",
