@@ -14,7 +14,7 @@ public class Billing {
   public static void main(String[] args) throws InterruptedException {
     RaftStoreConfig.Builder config = RaftStoreConfig.builder().clusterName("billing");
     config.peers("b0=127.0.0.1:7430", "b1=127.0.0.1:7431", "b2=127.0.0.1:7432");
-    config.self("b" + args[0], "127.0.0.1:743" + args[0]).dataDirectory(Path.of("data", args[0]));
+    config.self("b" + args[0]).dataDirectory(Path.of("data", args[0]));
     ReplicatedStore store = RaftStore.open(config.build());
 
     LeaderWorker worker = store.coordination().election("billing").worker(won -> bill(store, won));

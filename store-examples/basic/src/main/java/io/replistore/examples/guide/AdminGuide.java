@@ -8,7 +8,7 @@ import io.replistore.api.admin.LockStatus;
 import io.replistore.api.config.ConfigValues;
 import io.replistore.api.config.ConfigVersion;
 
-/** The snippets of docs/guide/admin.md, and of an operator in docs/guide/configuration.md. */
+/** The snippets of docs/reference/admin.md, and of an operator in docs/guide/configuration.md. */
 public final class AdminGuide {
   private AdminGuide() {}
 

@@ -7,7 +7,7 @@ import io.replistore.api.error.CompactedException;
 import io.replistore.api.kv.KeyValueStore;
 import io.replistore.core.InMemoryStore;
 
-/** The snippets of docs/guide/data-model.md. */
+/** The snippets of the data model and of compaction in docs/guide/key-value.md. */
 public final class DataModelGuide {
   private DataModelGuide() {}
 

@@ -1,6 +1,5 @@
 package io.replistore.examples.guide;
 
-import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.coordination.EphemeralKey;
 import io.replistore.api.coordination.HeldLock;
@@ -39,7 +38,7 @@ public final class LeasesGuide {
 
   private static void refresh(ReplicatedStore store) {
     store.kv().put("/carts/ann", "2 items", o -> o.ttl(Duration.ofMinutes(30)));
-    store.kv().touch(Bytes.utf8("/carts/ann"), o -> o.ttl(Duration.ofMinutes(30)));
+    store.kv().touch("/carts/ann", o -> o.ttl(Duration.ofMinutes(30)));
   }
 
   private static void hardDeadline(ReplicatedStore store) {

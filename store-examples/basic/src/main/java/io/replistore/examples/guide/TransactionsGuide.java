@@ -10,7 +10,7 @@ import io.replistore.api.kv.TxnResult;
 import io.replistore.core.InMemoryStore;
 import java.util.Optional;
 
-/** The snippets of docs/guide/transactions.md. */
+/** The snippets of transactions in docs/guide/key-value.md. */
 public final class TransactionsGuide {
   private TransactionsGuide() {}
 

@@ -1,4 +1,4 @@
-/** The code shown in docs/guide, one class per page. */
+/** The code shown in docs/guide, one class per topic. */
 @NullMarked
 package io.replistore.examples.guide;
 
