@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
  * The store ran out of memory. No data is damaged. If it happened on one of the store's threads,
  * the store has stopped itself, as {@link io.replistore.api.ReplicatedStore#status()} reports, and
  * the other members continue. Give the JVM more memory, and reopen the store: {@code -Xmx} sets its
- * heap, and {@code -XX:MaxDirectMemorySize} its direct memory. docs/operations/sizing.md lists how
+ * heap, and {@code -XX:MaxDirectMemorySize} its direct memory. docs/reference/sizing.md lists how
  * much the store needs.
  *
  * @since 0.2.0

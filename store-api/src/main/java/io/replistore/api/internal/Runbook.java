@@ -27,7 +27,7 @@ public final class Runbook {
           ON_CALL + "#a-flag-is-harmful-or-has-no-effect";
       case "QUOTA_FILLING" -> ON_CALL + "#the-quota-is-filling";
       case "UNCHECKED" -> ON_CALL;
-      default -> "docs/operations/monitoring.md#alarms";
+      default -> "docs/reference/health.md#alarms";
     };
   }
 }

@@ -63,7 +63,7 @@ class MemberStateTest {
 
   @Test
   void manual_hasTheSameTables() throws IOException {
-    String page = Files.readString(Path.of("../docs/operations/monitoring.md"));
+    String page = Files.readString(Path.of("../docs/reference/health.md"));
     Stream<String> states = Stream.of(MemberState.values()).map(one -> row(one, one.isReady()));
     Stream<String> alarms = Stream.of(Alarm.values()).map(one -> row(one, one.isCritical()));
 

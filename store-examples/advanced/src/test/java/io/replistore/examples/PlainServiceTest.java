@@ -23,11 +23,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows "Production without Spring", with the page's own commands and settings. */
+/** Follows the page "Production", with the page's own commands and settings. */
 @Tag("programs")
 @Timeout(600)
 class PlainServiceTest {
-  private static final Path PAGE = Path.of("../../docs/operations/plain-java.md");
+  private static final Path PAGE = Path.of("../../docs/operations/production.md");
 
   @TempDir Path folder;
   private final List<Integer> ports = LoopbackPorts.free(9);

@@ -20,14 +20,15 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the shell commands in docs/operations: creates the certificates of a cluster, and recovers
+ * Runs the shell commands of the manual: creates the certificates of a cluster, and recovers
  * it from quorum loss and from total loss. Only paths and addresses are substituted.
  */
 @DisabledOnOs(OS.WINDOWS)
 class DocumentedCommandsTest {
   private static final Pattern SHELL_BLOCK = Pattern.compile("(?ms)^ *```sh\\n(.*?)^ *```$");
   private static final String[] NAMES = {"node-a", "node-b", "node-c"};
-  private static final String RECOVERY = "disaster-recovery";
+  private static final String RECOVERY = "operations/disaster-recovery";
+  private static final String BACKUP = "operations/backup";
 
   @TempDir Path root;
   private Path backups;
@@ -42,7 +43,7 @@ class DocumentedCommandsTest {
       throws Exception {
     String block =
         SHELL_BLOCK
-            .matcher(Files.readString(Path.of("../../docs/operations", page + ".md")))
+            .matcher(Files.readString(Path.of("../../docs", page + ".md")))
             .results()
             .map(found -> found.group(1))
             .filter(text -> text.contains(command))
@@ -92,10 +93,10 @@ class DocumentedCommandsTest {
   void commands_afterEachLoss_bringTheDataBack() throws Exception {
     try (LoopbackCluster cluster = new LoopbackCluster(root, NAMES)) {
       assumeTrue(CommandRun.ofShell(root, "command -v openssl").status() == 0, "needs openssl");
-      run("deploying", "openssl req", cluster, "node-a");
+      run("reference/tls", "openssl req", cluster, "node-a");
       writeAndBackUp(cluster);
 
-      assertThat(run("backup", "orders.backup trial", cluster, "node-a"))
+      assertThat(run(BACKUP, "orders.backup trial", cluster, "node-a"))
           .contains("restored 1 keys", "cluster     orders\n", "member      trial\n");
 
       cluster.serving("node-c").close();
@@ -114,10 +115,10 @@ class DocumentedCommandsTest {
       assertThat(cluster.serving("node-a").kv().get("/config/later").exists()).isTrue();
 
       cluster.closeAll();
-      assertThat(run(RECOVERY, "replistore assemble", cluster, "node-a")).contains("valid, 1 keys");
+      assertThat(run(BACKUP, "replistore assemble", cluster, "node-a")).contains("valid, 1 keys");
       for (String name : NAMES) {
         lose(cluster.directory(name));
-        assertThat(run(RECOVERY, "--self node-a", cluster, name)).contains("restored 1 keys");
+        assertThat(run(BACKUP, "--self node-a", cluster, name)).contains("restored 1 keys");
       }
       cluster.open(NAMES);
       ReplicatedStore restored = cluster.serving("node-b");
