@@ -20,8 +20,8 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the shell commands of the manual: creates the certificates of a cluster, and recovers
- * it from quorum loss and from total loss. Only paths and addresses are substituted.
+ * Runs the shell commands of the manual: creates the certificates of a cluster, and recovers it
+ * from quorum loss and from total loss. Only paths and addresses are substituted.
  */
 @DisabledOnOs(OS.WINDOWS)
 class DocumentedCommandsTest {
