@@ -53,9 +53,10 @@ public final class RaftService implements AutoCloseable {
    * also reads {@code replistore.backup.*} and {@code replistore.gateway.*}. The gateway needs
    * {@code store-gateway} on the class path.
    *
-   * <p>Blocks until the member is ready, which needs a quorum; the gateway's probes respond
-   * meanwhile. If this throws, everything is closed again. It also throws the exceptions of {@link
-   * RaftStore#open}.
+   * <p>Blocks until the member is {@linkplain io.replistore.api.cluster.Cluster#isReady ready},
+   * which normally needs a quorum; enabling authentication always does. The gateway's probes
+   * respond meanwhile. If this throws, everything is closed again. It also throws the exceptions of
+   * {@link RaftStore#open}.
    *
    * @param overrides further sources, such as {@code System.getenv()}; the last value wins
    * @throws InvalidConfigException if a property is unknown or invalid, a file cannot be read, or
