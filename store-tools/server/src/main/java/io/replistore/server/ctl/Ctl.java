@@ -101,6 +101,10 @@ public final class Ctl {
         } else if (status.getCode() == Status.Code.UNAVAILABLE
             && status.getCause() instanceof ConnectException) {
           failures.add("cannot connect to " + address);
+        } else if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
+          failures.add(
+              Timeouts.describe(address, arguments) + ", and may still carry out a change");
+          throw new CtlException(String.join("; ", failures) + "; " + Timeouts.REMEDY);
         } else {
           throw e;
         }

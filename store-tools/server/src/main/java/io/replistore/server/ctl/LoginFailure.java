@@ -42,7 +42,7 @@ final class LoginFailure {
 
   private LoginFailure() {}
 
-  /** Returns {@code failure} itself unless the member reports that it cannot serve. */
+  /** Returns {@code failure} itself unless the member cannot serve, or has not responded. */
   static StatusRuntimeException explain(Endpoint endpoint, StatusRuntimeException failure) {
     Status status = failure.getStatus();
     if (!NO_FAULT_OF_THE_USER.contains(status.getCode())
@@ -55,13 +55,22 @@ final class LoginFailure {
         .or(() -> reason(http, endpoint, HEALTH_WITHOUT_ALARMS, HEALTH))
         .map(
             reason ->
+                "%s cannot serve: %s. %s".formatted(endpoint.address(), reason, nextStep(reason)))
+        .or(() -> timeout(endpoint, status))
+        .map(
+            cause ->
                 Status.UNAVAILABLE
-                    .withDescription(
-                        "cannot log in, because %s cannot serve: %s. %s"
-                            .formatted(endpoint.address(), reason, nextStep(reason)))
+                    .withDescription("cannot log in, because " + cause)
                     .withCause(new NotReadyException())
                     .asRuntimeException())
         .orElse(failure);
+  }
+
+  private static Optional<String> timeout(Endpoint endpoint, Status status) {
+    return status.getCode() == Status.Code.DEADLINE_EXCEEDED
+        ? Optional.of(
+            Timeouts.describe(endpoint.address(), endpoint.arguments()) + "; " + Timeouts.REMEDY)
+        : Optional.empty();
   }
 
   static String nextStep(String reason) {

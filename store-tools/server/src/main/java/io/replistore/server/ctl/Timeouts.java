@@ -5,7 +5,14 @@ import java.util.concurrent.TimeUnit;
 
 /** The command timeout. */
 final class Timeouts {
+  static final String REMEDY = "raise --command-timeout, or pass another member in --endpoints";
+
   private Timeouts() {}
+
+  /** Replaces gRPC's description of an exceeded deadline, which lists its internal state. */
+  static String describe(String address, Arguments arguments) {
+    return address + " has not responded within " + seconds(arguments) + " s";
+  }
 
   /** The stub with the timeout of the command, in whole seconds. */
   static <S extends AbstractStub<S>> S limited(S stub, Arguments arguments) {

@@ -28,9 +28,12 @@ import java.io.PrintStream;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -100,6 +103,28 @@ class CtlOutageTest {
       }
       awaitOutput(1, "cannot connect to " + address, "--endpoints");
     }
+  }
+
+  @Test
+  void command_toAMemberThatDoesNotRespond_namesTheTimeoutAndTheRemedy() throws IOException {
+    try (ServerSocket silent = new ServerSocket(0, 16, InetAddress.getByName("127.0.0.1"))) {
+      address = "127.0.0.1:" + silent.getLocalPort();
+      String timeout = address + " has not responded within 1 s";
+
+      assertThat(errorOf("put", "key", "value"))
+          .contains(timeout, "may still carry out a change", "--command-timeout");
+      assertThat(errorOf("problems", "--user=root:sesame"))
+          .contains("cannot log in", timeout, "--command-timeout");
+    }
+  }
+
+  private String errorOf(String... command) {
+    List<String> line = new ArrayList<>(List.of(command));
+    line.addAll(List.of("--command-timeout=1s", "--endpoints=" + address));
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    PrintStream output = new PrintStream(bytes, true, UTF_8);
+    assertThat(Ctl.run(line, Map.of(), output, output)).isEqualTo(1);
+    return bytes.toString(UTF_8);
   }
 
   private void ask(EtcdGateway gateway) {
