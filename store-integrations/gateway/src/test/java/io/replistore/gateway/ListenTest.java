@@ -58,6 +58,7 @@ class ListenTest {
     try (ReplicatedStore store = InMemoryStore.create();
         EtcdGateway gateway = EtcdGateway.open(store, config)) {
       assertThat(gateway.addresses()).hasSize(2);
+      assertThat(gateway.clientUrls()).containsExactly("https://127.0.0.1:" + clients);
       assertThat(status("http", metrics, "/metrics")).isEqualTo(200);
       assertThat(status("http", metrics, RANGE)).isEqualTo(404);
       assertThat(status("http", metrics, "/console/")).isEqualTo(404);

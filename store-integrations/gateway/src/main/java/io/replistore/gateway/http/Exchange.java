@@ -240,6 +240,9 @@ final class Exchange {
   }
 
   private void end(ChannelFuture written) {
+    if (context.executor().isShutdown()) {
+      return; // The gateway has closed, and Netty would log that it cannot call the listeners.
+    }
     if (!keepsAlive) {
       written.addListener(ChannelFutureListener.CLOSE);
     }

@@ -51,6 +51,7 @@ public final class GatewayServer implements AutoCloseable {
   /** With its copies, the largest request needs a budget of this many times its size. */
   private static final long LARGEST_REQUESTS = 8;
 
+  private final List<ListenEndpoint> listeners;
   private final GatewayCore core;
   private final Server server;
   private final GatewayConfig config;
@@ -63,12 +64,13 @@ public final class GatewayServer implements AutoCloseable {
       boolean awaitsRoot)
       throws IOException {
     this.config = config;
+    this.listeners = listeners;
     this.core = new GatewayCore(store, config, this::clientUrls);
     try {
       if (awaitsRoot) {
         authenticator().rejectUntilEnabled();
       }
-      this.server = build(store, listeners, originCheck);
+      this.server = build(store, originCheck);
       server.start();
       core.own(server::shutdownNow);
       core.context.urls().publish(store.cluster());
@@ -80,8 +82,7 @@ public final class GatewayServer implements AutoCloseable {
     }
   }
 
-  private Server build(
-      ReplicatedStore store, List<ListenEndpoint> listeners, OriginCheck originCheck) {
+  private Server build(ReplicatedStore store, OriginCheck originCheck) {
     GatewayLimits limits = core.limits;
     GatewayContext context = core.context;
     EtcdIds identity = context.identity();
@@ -118,7 +119,7 @@ public final class GatewayServer implements AutoCloseable {
             originCheck,
             core.callers,
             uploads);
-    NettyServerBuilder builder = builder(listeners, limits);
+    NettyServerBuilder builder = builder(limits);
     builder.addStreamTracerFactory(traffic);
     builder.protocolNegotiator(
         new PortNegotiator(
@@ -162,7 +163,7 @@ public final class GatewayServer implements AutoCloseable {
         Math.max(pending, LARGEST_REQUESTS * limits.requestBytesMax()), limits.watchBytesMax());
   }
 
-  private NettyServerBuilder builder(List<ListenEndpoint> listeners, GatewayLimits limits) {
+  private NettyServerBuilder builder(GatewayLimits limits) {
     GrpcLog.suppressClosedStreams();
     GrpcWarmUp.runOnce(core.threads.named("warm-up"));
     NettyServerBuilder builder = NettyServerBuilder.forAddress(listeners.get(0).address());
@@ -215,7 +216,10 @@ public final class GatewayServer implements AutoCloseable {
   public List<String> clientUrls() {
     String scheme = config.tls().isPresent() ? "https://" : "http://";
     return config.clientUrls().isEmpty()
-        ? addresses().stream().map(address -> scheme + ListenAddresses.text(address)).toList()
+        ? addresses().stream()
+            .filter(address -> ListenEndpoint.of(listeners, address).takesCalls())
+            .map(address -> scheme + ListenAddresses.text(address))
+            .toList()
         : config.clientUrls();
   }
 
