@@ -6,7 +6,9 @@ public enum Fact {
   FAILED,
   /** Its data is damaged, and it is waiting for a fresh copy or receiving one. */
   REPLACING_DATA,
-  /** The cluster has not admitted it, or not since it lost its data. */
+  /**
+   * The cluster has not admitted it since it lost its data or at all, or it is still connecting.
+   */
   NOT_ADMITTED,
   /** It leads, or follows a leader that responded to its last request. */
   HAS_LEADER,

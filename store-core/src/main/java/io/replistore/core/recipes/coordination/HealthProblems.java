@@ -72,7 +72,8 @@ record HealthProblems(
     List<Problem> found = new ArrayList<>();
     cluster.flatMap(ClusterHealth::leaderAbsence).ifPresent(why -> addAbsence(found, why));
     if (found.isEmpty() && !local.ready()) {
-      boolean isStarting = STARTING.contains(local.state()) && hasLeader();
+      boolean isLed = hasLeader() || (anotherLeads() && !hasNoData());
+      boolean isStarting = STARTING.contains(local.state()) && isLed;
       String code = local.state().equals(MemberStates.STOPPED) ? "MEMBER_STOPPED" : "NOT_READY";
       found.add(problem(code, !isStarting, name(self) + " is not ready" + reason()));
     }
@@ -95,7 +96,7 @@ record HealthProblems(
   }
 
   private void addAbsence(List<Problem> found, LeaderAbsence why) {
-    if (local.reason().contains(HealthReasons.NO_OWN_DATA) && !anotherLeads()) {
+    if (hasNoData() && !anotherLeads()) {
       // An empty member cannot know whether it has had data before.
       String text =
           name(self) + " has no data and finds no leader; unless it is new, its data is lost";
@@ -116,7 +117,7 @@ record HealthProblems(
         text += "; missing: " + names(missing.unreachable());
       }
       found.add(problem("NO_QUORUM", true, text + reason()));
-    } else if (why instanceof LeaderAbsence.Electing) {
+    } else if (why instanceof LeaderAbsence.Electing && !anotherLeads()) {
       boolean isFailover =
           List.of(MemberStates.FAILOVER, MemberStates.SERVING).contains(local.state());
       found.add(problem("NO_LEADER", !isFailover, "there is no leader, so writes fail" + reason()));
@@ -225,6 +226,10 @@ record HealthProblems(
       case SLOW_NETWORK -> "other members respond late, as with packet loss";
       case DUTY_OVERDUE -> "background work, such as a compaction, is overdue";
     };
+  }
+
+  private boolean hasNoData() {
+    return local.reason().contains(HealthReasons.NO_OWN_DATA);
   }
 
   private boolean hasLeader() {

@@ -154,6 +154,16 @@ class HealthProblemsTest {
         .isEqualTo(expected);
   }
 
+  @ParameterizedTest
+  @CsvSource({"JOINING, NOT_READY:INFO", "DISCONNECTED, NOT_READY:WARNING"})
+  void leaderThatThisMemberDoesNotFollow_isNotMissing(MemberState own, String expected)
+      throws IOException {
+    MemberHealth leader = b(Role.LEADER, Condition.HEALTHY, Duration.ZERO, Optional.empty());
+
+    assertThat(summary(list(own, Set.of(), Optional.of(new LeaderAbsence.Electing()), leader)))
+        .isEqualTo(expected);
+  }
+
   @Test
   void rejectedConfiguration_isAnEntryOnlyIfThisMemberListsNone() throws IOException {
     MemberHealth other = b(Condition.HEALTHY, Duration.ZERO, Alarm.CONFIG_REJECTED);

@@ -60,6 +60,7 @@ public final class Readiness {
   private final Sources sources;
   private final Duration grace;
   private final ReplacementGate gate;
+  private final long startNanos;
 
   @GuardedBy("this")
   private final ApplyProgress progress;
@@ -130,7 +131,8 @@ public final class Readiness {
             List.of(GRACE_MIN, config.electionTimeout().multipliedBy(GRACE_ELECTION_TIMEOUTS)));
     gate = new ReplacementGate(context, sources::autopilotStatus);
     progress = new ApplyProgress(grace, sources::applySteps, sources::appliedElsewhere);
-    leaderLostNanos = context.ticker().nanos();
+    startNanos = context.ticker().nanos();
+    leaderLostNanos = startNanos;
   }
 
   /** To be called after each round of reports, so that time counts even if no probe asks. */
@@ -257,11 +259,19 @@ public final class Readiness {
         members.others().stream()
             .flatMap(id -> peers.get(id).report().stream())
             .anyMatch(report -> report.role() == Role.LEADER);
-    add(facts, Fact.NOT_ADMITTED, sources.isWaiting() || !members.isServing());
+    boolean isOutOfReach = knowsLeader || anotherLeads;
+    boolean isConnecting = isOutOfReach && isStarting() && !sources.isRejected();
+    add(facts, Fact.NOT_ADMITTED, sources.isWaiting() || !members.isServing() || isConnecting);
     add(facts, Fact.HANDSHAKE_FAILS, sources.isRejected());
-    add(facts, Fact.LEADER_OUT_OF_REACH, knowsLeader || anotherLeads);
+    add(facts, Fact.LEADER_OUT_OF_REACH, isOutOfReach);
     add(facts, Fact.QUORUM_RESPONDS, sources.withData().size() > members.voters().size() / 2);
     add(facts, Fact.VOTERS_NOT_STARTED, mayBlockStartOfVoters(lasting));
+  }
+
+  /** After a start, the connections to and from the leader take a moment, which is no fault. */
+  @GuardedBy("this")
+  private boolean isStarting() {
+    return !hasServed && context.ticker().nanos() - startNanos < grace.toNanos();
   }
 
   /**

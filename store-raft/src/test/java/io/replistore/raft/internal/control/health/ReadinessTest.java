@@ -323,6 +323,13 @@ class ReadinessTest {
   }
 
   @Test
+  void state_justStartedBesideALeader_isDisconnectedOnlyAfterTheGracePeriod() {
+    responds(A, Role.LEADER, 5);
+    assertStateAfter(9, JOINING);
+    assertStateAfter(1, DISCONNECTED);
+  }
+
+  @Test
   void state_anotherMemberLeads_waitsForIt() {
     responds(A, Role.LEADER, 5);
     notRunning(C);
