@@ -197,7 +197,14 @@ public final class Authenticator implements AutoCloseable {
 
   /** Why clients are rejected, although the store may still serve the application. */
   public Optional<StoreException> failure() {
-    return Optional.ofNullable(failure).map(StoreException::copy);
+    return Optional.ofNullable(failure)
+        .map(StoreException::copy)
+        .or(() -> awaitsRoot ? Optional.of(notEnabledYet()) : Optional.empty());
+  }
+
+  private static StoreException notEnabledYet() {
+    return new UnavailableException(
+        "the gateway serves no client until a quorum has enabled authentication");
   }
 
   /** Whether the users are loaded. */
@@ -238,8 +245,7 @@ public final class Authenticator implements AutoCloseable {
     }
     if (!now.isOn()) {
       if (awaitsRoot) {
-        throw new UnavailableException(
-            "the gateway serves no client until a quorum has enabled authentication");
+        throw notEnabledYet();
       }
       return Access.UNLIMITED;
     }
@@ -293,7 +299,8 @@ public final class Authenticator implements AutoCloseable {
 
   private CompletableFuture<String> authenticate(String name, String password, Users now) {
     if (!now.isOn()) {
-      throw EtcdStatus.AUTH_NOT_ENABLED.exception();
+      // A client that is told "not enabled" continues without its credentials.
+      throw awaitsRoot ? notEnabledYet() : EtcdStatus.AUTH_NOT_ENABLED.exception();
     }
     Optional<User> user = now.user(name);
     if (user.isPresent() && user.get().password().isEmpty()) {

@@ -30,7 +30,11 @@ class ConfiguredGatewayTest {
       try (ConfiguredGateway gateway = open(store, Optional.of("first"))) {
         assertThat(post("kv/put", PUT)).contains("\"error\"");
         assertThat(store.kv().get("k").find()).isEmpty();
+        assertThat(post("auth/authenticate", "{'name':'root','password':'first'}"))
+            .contains("until a quorum has enabled authentication");
+        assertThat(readiness()).isEqualTo(503);
         assertThat(gateway.tryEnableAuthentication()).isTrue();
+        assertThat(readiness()).isEqualTo(200);
         assertThat(post("kv/put", PUT)).contains("user name is empty");
       }
       try (ConfiguredGateway gateway = open(store, Optional.of("second"))) {
@@ -48,6 +52,11 @@ class ConfiguredGatewayTest {
     address = "127.0.0.1:" + LoopbackPorts.free();
     return new ConfiguredGateway(
         store, Map.of("replistore.gateway.listen", address), Optional.empty(), password);
+  }
+
+  private int readiness() throws IOException {
+    URI uri = URI.create("http://" + address + "/readyz");
+    return ((HttpURLConnection) uri.toURL().openConnection()).getResponseCode();
   }
 
   private String post(String call, String json) throws IOException {
