@@ -31,7 +31,7 @@ class ConfiguredGatewayTest {
         assertThat(post("kv/put", PUT)).contains("\"error\"");
         assertThat(store.kv().get("k").find()).isEmpty();
         assertThat(post("auth/authenticate", "{'name':'root','password':'first'}"))
-            .contains("until a quorum has enabled authentication");
+            .contains("\"code\":14"); // UNAVAILABLE, which clients retry
         assertThat(readiness()).isEqualTo(503);
         assertThat(gateway.tryEnableAuthentication()).isTrue();
         assertThat(readiness()).isEqualTo(200);
