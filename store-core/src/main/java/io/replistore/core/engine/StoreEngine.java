@@ -50,6 +50,7 @@ import io.replistore.core.recipes.request.AsyncCalls;
 import io.replistore.core.recipes.request.RecipeStore;
 import io.replistore.core.recipes.scope.ScopedStore;
 import io.replistore.core.recipes.session.RecipeContext;
+import io.replistore.core.recipes.session.RecipeEvents;
 import io.replistore.core.recipes.session.SessionRegistry;
 import io.replistore.core.threads.CloseOnce;
 import io.replistore.core.util.Closer;
@@ -188,7 +189,9 @@ public final class StoreEngine implements ReplicatedStore {
                 () -> state.serving().now().epoch(),
                 state.serving()::stalledFor,
                 state.alarmSources().blockedRecipes(),
-                state.duties()),
+                state.duties(),
+                new RecipeEvents(state.timings(), state.ticker()),
+                LessorRenewals.of(state, seams.leases())),
             settings.sessions());
     sessions.common(RejectedConfigs.class, state::rejectedConfigs); // for the views to report to
     this.recipes = new Recipes(sessions);

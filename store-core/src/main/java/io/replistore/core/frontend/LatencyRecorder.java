@@ -108,6 +108,10 @@ public final class LatencyRecorder implements TimingListener, RequestTimings {
     listeners.forEach(listener -> listener.onRecipeEvent(event));
   }
 
+  public boolean hasListeners() {
+    return !listeners.isEmpty();
+  }
+
   private boolean isOff() {
     return listeners.isEmpty() || suspended.get() != null;
   }

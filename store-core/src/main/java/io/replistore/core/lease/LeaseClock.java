@@ -37,6 +37,10 @@ final class LeaseClock {
   private final long tickNanos;
   private final long extensionNanos;
   private final Map<LeaseId, LeaseEntry> leases = new HashMap<>();
+
+  /** The intervals of the renewals that were announced. */
+  private final Map<LeaseId, Long> expectedNanos = new HashMap<>();
+
   private final TimerWheel wheel;
   private final ExpiryQueue expiries;
   private final CheckpointQueue checkpoints;
@@ -190,6 +194,42 @@ final class LeaseClock {
     return entry.await(options.waitingRenewalsMax());
   }
 
+  void expectRenewals(LeaseId id, long intervalNanos) {
+    expectedNanos.put(id, intervalNanos);
+  }
+
+  void expectNoRenewals(LeaseId id) {
+    expectedNanos.remove(id);
+  }
+
+  /** See {@link Lessor#isSteady}. */
+  boolean isSteady(LeaseId id) {
+    LeaseEntry entry = leases.get(id);
+    Long interval = expectedNanos.get(id);
+    return entry != null
+        && interval != null
+        && !entry.shortened
+        && !entry.isOver(nowNanos)
+        && interval < entry.wakeNanos() - entry.quietSinceNanos;
+  }
+
+  /** See {@link Lessor#renewAt}. */
+  void renewAt(LeaseId id, long nanos) {
+    if (isSteady(id)) {
+      refresh(Objects.requireNonNull(leases.get(id)), nanos);
+    }
+  }
+
+  /** Until when no lease expires or needs a checkpoint, if the expected renewals arrive. */
+  long idleUntilNanos() {
+    for (LeaseId id : leases.keySet()) {
+      if (!isSteady(id)) {
+        return 0;
+      }
+    }
+    return ticks == null ? TimerWheel.NEVER : ticks.firstExpiryNanos();
+  }
+
   /** See {@link Lessor#remainingMillis}. */
   OptionalLong remainingMillis(LeaseId id) {
     LeaseEntry entry = leases.get(id);
@@ -200,8 +240,12 @@ final class LeaseClock {
   long wakeNanos() {
     long tick = wheel.nextTick();
     long wheelNanos = tick > TimerWheel.NEVER / tickNanos ? TimerWheel.NEVER : tick * tickNanos;
-    long ticksNanos = ticks == null ? TimerWheel.NEVER : ticks.wakeNanos();
-    return Math.min(wheelNanos, Math.min(expiries.wakeNanos(), ticksNanos));
+    return Math.min(wheelNanos, proposalsDueNanos());
+  }
+
+  /** When the next expiry or tick is proposed, apart from those of the tracked leases. */
+  long proposalsDueNanos() {
+    return Math.min(expiries.wakeNanos(), ticks == null ? TimerWheel.NEVER : ticks.wakeNanos());
   }
 
   /** Handles everything that is due. Returns the actions that complete waiting renewals. */
@@ -334,18 +378,27 @@ final class LeaseClock {
   }
 
   private void refresh(LeaseEntry entry) {
-    entry.refresh(nowNanos);
-    entry.quietSinceNanos = nowNanos;
-    planCheckpoint(entry, halfNanos(entry));
+    refresh(entry, nowNanos);
+  }
+
+  /** A renewal never undoes a later one, which {@link #renewAt} may have recorded in advance. */
+  private void refresh(LeaseEntry entry, long nanos) {
+    entry.quietSinceNanos = Math.max(entry.quietSinceNanos, nanos);
+    entry.refresh(entry.quietSinceNanos);
+    planCheckpoint(entry, entry.quietSinceNanos, halfNanos(entry));
     schedule(entry);
   }
 
   private void planCheckpoint(LeaseEntry entry, long delayNanos) {
+    planCheckpoint(entry, nowNanos, delayNanos);
+  }
+
+  private void planCheckpoint(LeaseEntry entry, long fromNanos, long delayNanos) {
     long bounded =
         Math.max(
             Nanos.of(options.checkpointIntervalMin()),
             Math.min(delayNanos, Nanos.of(options.checkpointIntervalMax())));
-    long next = Nanos.plus(nowNanos, bounded);
+    long next = Nanos.plus(fromNanos, bounded);
     entry.checkpointNanos = next < entry.deadlineNanos ? next : TimerWheel.NEVER;
   }
 

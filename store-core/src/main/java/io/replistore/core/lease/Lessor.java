@@ -7,6 +7,7 @@ import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.command.Command.GrantedLease;
+import io.replistore.core.time.Nanos;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
 import java.util.List;
@@ -58,7 +59,14 @@ public final class Lessor implements AutoCloseable {
   public Lessor(Ticker ticker, LeaseProposals proposals, LessorOptions options) {
     this.proposals = proposals;
     this.options = options;
-    this.timer = new LessorTimer(ticker, lock, this::wakeNanos, this::wake);
+    this.timer =
+        new LessorTimer(
+            ticker,
+            lock,
+            this::wakeNanos,
+            this::idleUntilNanos,
+            this::proposalsDueNanos,
+            this::wake);
     this.pump = new ProposalPump(lock, this::nextProposal);
     this.termClock = new TermClock(timer::nanos);
   }
@@ -302,6 +310,41 @@ public final class Lessor implements AutoCloseable {
     return renewal;
   }
 
+  /** The lease is renewed at {@code interval} from now on. Forgotten at the next promotion. */
+  public void expectRenewals(LeaseId id, Duration interval) {
+    change(current -> current.expectRenewals(id, Nanos.of(interval)));
+  }
+
+  /** Ends the effect of {@link #expectRenewals}. */
+  public void expectNoRenewals(LeaseId id) {
+    change(current -> current.expectNoRenewals(id));
+  }
+
+  /** Whether the expected renewals keep the lease alive without a proposal. */
+  public boolean isSteady(LeaseId id) {
+    lock.lock();
+    try {
+      return clock != null && clock.isSteady(id);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /**
+   * Renews a {@linkplain #isSteady steady} lease as of {@code tickerNanos}, which may be in the
+   * future. Does not call the ticker.
+   */
+  public void renewAt(LeaseId id, long tickerNanos) {
+    lock.lock();
+    try {
+      if (clock != null) {
+        clock.renewAt(id, timer.fromTicker(tickerNanos));
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
   /**
    * Renews a lease that is not tracked, by a write.
    *
@@ -359,6 +402,16 @@ public final class Lessor implements AutoCloseable {
   @GuardedBy("lock")
   private long wakeNanos() {
     return clock == null ? TimerWheel.NEVER : clock.wakeNanos();
+  }
+
+  @GuardedBy("lock")
+  private long idleUntilNanos() {
+    return clock == null ? 0 : clock.idleUntilNanos();
+  }
+
+  @GuardedBy("lock")
+  private long proposalsDueNanos() {
+    return clock == null ? 0 : clock.proposalsDueNanos();
   }
 
   private void wake() {

@@ -1,7 +1,9 @@
 package io.replistore.core.lease;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.replistore.core.time.Nanos;
 import io.replistore.core.time.Ticker;
+import io.replistore.core.time.Upkeep;
 import java.time.Duration;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
@@ -17,6 +19,8 @@ final class LessorTimer {
   private final long originNanos;
   private final ReentrantLock lock;
   private final LongSupplier wanted;
+  private final LongSupplier idleUntil;
+  private final LongSupplier latestRun;
   private final Runnable onFire;
 
   @GuardedBy("lock")
@@ -34,13 +38,23 @@ final class LessorTimer {
    *
    * @param wanted when it must fire, by {@link #nanos}, or {@link TimerWheel#NEVER}; called with
    *     {@code lock} held
+   * @param idleUntil see {@link Upkeep#idleUntilNanos}; likewise
+   * @param latestRun see {@link Upkeep#latestRunNanos}; likewise
    * @param onFire the action to run then, called without the lock
    */
-  LessorTimer(Ticker ticker, ReentrantLock lock, LongSupplier wanted, Runnable onFire) {
+  LessorTimer(
+      Ticker ticker,
+      ReentrantLock lock,
+      LongSupplier wanted,
+      LongSupplier idleUntil,
+      LongSupplier latestRun,
+      Runnable onFire) {
     this.ticker = ticker;
     this.originNanos = ticker.nanos();
     this.lock = lock;
     this.wanted = wanted;
+    this.idleUntil = idleUntil;
+    this.latestRun = latestRun;
     this.onFire = onFire;
   }
 
@@ -49,7 +63,12 @@ final class LessorTimer {
    * so that sums can be limited without overflow.
    */
   long nanos() {
-    return ticker.nanos() - originNanos;
+    return fromTicker(ticker.nanos());
+  }
+
+  /** Converts a time of the ticker to one of {@link #nanos}. */
+  long fromTicker(long tickerNanos) {
+    return tickerNanos - originNanos;
   }
 
   /** Whether {@link #set} has something to do. The lock must be held. */
@@ -89,7 +108,7 @@ final class LessorTimer {
 
   private void schedule(long wakeNanos, long mine) {
     Duration delay = Duration.ofNanos(Math.max(0, wakeNanos - nanos()));
-    Ticker.Timer scheduled = ticker.schedule(delay, () -> onFire(mine));
+    Ticker.Timer scheduled = ticker.schedule(delay, new Wake(mine));
     lock.lock();
     try {
       if (mine == decision) {
@@ -115,5 +134,43 @@ final class LessorTimer {
       lock.unlock();
     }
     onFire.run();
+  }
+
+  /** Most wake-ups only find that a lease was renewed. */
+  private final class Wake implements Upkeep {
+    private final long mine;
+
+    Wake(long mine) {
+      this.mine = mine;
+    }
+
+    @Override
+    public void run() {
+      onFire(mine);
+    }
+
+    @Override
+    public long intervalNanos() {
+      return 0;
+    }
+
+    @Override
+    public long idleUntilNanos() {
+      return toTicker(idleUntil);
+    }
+
+    @Override
+    public long latestRunNanos() {
+      return toTicker(latestRun);
+    }
+
+    private long toTicker(LongSupplier time) {
+      lock.lock();
+      try {
+        return Nanos.plus(originNanos, time.getAsLong());
+      } finally {
+        lock.unlock();
+      }
+    }
   }
 }

@@ -102,6 +102,11 @@ final class TickPlanner {
     return inFlight > 0 ? TimerWheel.NEVER : Math.max(nextRoundNanos, pausedUntilNanos);
   }
 
+  /** No tick before this time expires a lease. */
+  long firstExpiryNanos() {
+    return schedule.leases() == 0 ? TimerWheel.NEVER : local(schedule.nextNanos());
+  }
+
   /** The next tick to propose; null if there is none now. */
   @Nullable Proposal next(long nowNanos, long waitingNanos) {
     if (unsent == 0 && nowNanos >= wakeNanos()) {

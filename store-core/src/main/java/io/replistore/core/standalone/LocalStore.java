@@ -25,7 +25,9 @@ import io.replistore.core.storage.memory.InMemoryStorage;
 import io.replistore.core.threads.Dispatcher;
 import io.replistore.core.threads.StateThreads;
 import io.replistore.core.threads.StoreThreads;
+import io.replistore.core.time.ManualTicker;
 import io.replistore.core.time.Ticker;
+import io.replistore.core.time.Upkeep;
 import io.replistore.core.util.Closer;
 import io.replistore.core.util.ThreadFailures;
 import io.replistore.core.value.Outcome;
@@ -210,15 +212,48 @@ public final class LocalStore {
 
     @Override
     public Timer schedule(Duration delay, Runnable task) {
+      // Another ticker may pass its tasks on to a manual one, but can have a wall clock that jumps.
       return clock.schedule(
           delay,
-          () -> {
-            try {
-              task.run();
-            } finally {
-              dispatcher.settle();
-            }
-          });
+          clock instanceof ManualTicker && task instanceof Upkeep upkeep
+              ? new SettlingUpkeep(upkeep, this)
+              : () -> run(task));
+    }
+
+    void run(Runnable task) {
+      try {
+        task.run();
+      } finally {
+        dispatcher.settle();
+      }
+    }
+  }
+
+  private record SettlingUpkeep(Upkeep task, SettlingTicker ticker) implements Upkeep {
+
+    @Override
+    public void run() {
+      ticker.run(task);
+    }
+
+    @Override
+    public long intervalNanos() {
+      return task.intervalNanos();
+    }
+
+    @Override
+    public long idleUntilNanos() {
+      return task.idleUntilNanos();
+    }
+
+    @Override
+    public long latestRunNanos() {
+      return task.latestRunNanos();
+    }
+
+    @Override
+    public void onOmitted(long lastNanos) {
+      task.onOmitted(lastNanos);
     }
   }
 }

@@ -1,7 +1,9 @@
 package io.replistore.core.time;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.TreeSet;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +38,8 @@ public final class ManualTicker implements Ticker {
   private volatile long nanos;
   // Guarded by lock.
   private long sequence;
+  // Guarded by advancing. No upkeep can be omitted before this time.
+  private long busyUntilNanos;
 
   /** Creates a clock that starts at zero. */
   public ManualTicker() {}
@@ -82,12 +86,92 @@ public final class ManualTicker implements Ticker {
   }
 
   private void runUntil(long target) {
-    for (Task due = takeDue(target); due != null; due = takeDue(target)) {
+    while (true) {
+      omitUpkeep(target);
+      Task due = takeDue(target);
+      if (due == null) {
+        return;
+      }
       try {
         due.action.run();
       } catch (RuntimeException e) {
         log.error("a scheduled task failed", e);
       }
+    }
+  }
+
+  /**
+   * If only idle {@link Upkeep} is due for a while, moves the time to shortly before the end of
+   * that. Each such task keeps its phase and its place among the others, and runs once more before
+   * any other task, or the caller, can see that runs were omitted.
+   */
+  private void omitUpkeep(long target) {
+    if (nanos < busyUntilNanos) {
+      return;
+    }
+    long sequenceBefore = scheduledCount();
+    List<Task> idle = new ArrayList<>();
+    long end = target;
+    long stop = target;
+    long intervalMax = 0;
+    for (Task task = after(null); task != null && task.dueNanos < end; task = after(task)) {
+      // Tasks of the present time run first, or one could overtake another of the same phase.
+      if (task.dueNanos > nanos && task.action instanceof Upkeep upkeep) {
+        end = Math.min(end, Math.max(task.dueNanos, upkeep.idleUntilNanos()));
+        stop = Math.min(stop, upkeep.latestRunNanos());
+        intervalMax = Math.max(intervalMax, upkeep.intervalNanos());
+        idle.add(task);
+      } else {
+        end = task.dueNanos;
+      }
+    }
+    busyUntilNanos = Math.min(end, stop);
+    long time = Math.min(end - intervalMax - 1, stop);
+    if (intervalMax > 0 && time > Nanos.plus(idle.get(0).dueNanos, intervalMax)) {
+      jump(time, idle, sequenceBefore);
+    }
+  }
+
+  private @Nullable Task after(@Nullable Task task) {
+    lock.lock();
+    try {
+      return task != null ? tasks.higher(task) : tasks.isEmpty() ? null : tasks.first();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** How many tasks were ever scheduled or moved. */
+  long scheduledCount() {
+    lock.lock();
+    try {
+      return sequence;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Does nothing if another thread has scheduled a task since {@code sequenceBefore}. */
+  private void jump(long time, List<Task> idle, long sequenceBefore) {
+    lock.lock();
+    try {
+      if (sequence != sequenceBefore) {
+        return;
+      }
+      for (Task task : idle) {
+        if (task.dueNanos <= time && tasks.remove(task)) {
+          Upkeep upkeep = (Upkeep) task.action;
+          long interval = upkeep.intervalNanos();
+          long lastOmitted = interval == 0 ? time : time - (time - task.dueNanos) % interval;
+          task.dueNanos = lastOmitted + interval;
+          task.sequence = sequence++;
+          tasks.add(task);
+          upkeep.onOmitted(lastOmitted);
+        }
+      }
+      nanos = time;
+    } finally {
+      lock.unlock();
     }
   }
 
@@ -120,9 +204,23 @@ public final class ManualTicker implements Ticker {
     }
   }
 
-  private record Task(long dueNanos, long sequence, Runnable action) {
+  /** Only the advancing thread changes it, under the lock and while it is not in the set. */
+  private static final class Task {
     // Without the sequence, the set would treat two tasks with the same time as equal.
     static final Comparator<Task> ORDER =
-        Comparator.comparingLong(Task::dueNanos).thenComparingLong(Task::sequence);
+        (a, b) ->
+            a.dueNanos != b.dueNanos
+                ? Long.compare(a.dueNanos, b.dueNanos)
+                : Long.compare(a.sequence, b.sequence);
+
+    final Runnable action;
+    long dueNanos;
+    long sequence;
+
+    Task(long dueNanos, long sequence, Runnable action) {
+      this.dueNanos = dueNanos;
+      this.sequence = sequence;
+      this.action = action;
+    }
   }
 }

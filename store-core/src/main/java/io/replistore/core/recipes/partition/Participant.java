@@ -54,6 +54,18 @@ final class Participant implements Participation, RecipeLoop.Recipe, SessionLeas
   private LiveView view;
   private GroupState group;
 
+  /** Null unless the last step has found nothing to do. */
+  private volatile @Nullable Settled settled;
+
+  /** What a step has seen of the view. */
+  private record Settled(LiveView view, LiveView.State state, Revision revision) {
+    boolean isCurrent() {
+      return view.state() == state
+          && view.failure().isEmpty()
+          && view.snapshot().revision().equals(revision);
+    }
+  }
+
   Participant(
       SessionSource sessions,
       PartitionKeys keys,
@@ -108,6 +120,7 @@ final class Participant implements Participation, RecipeLoop.Recipe, SessionLeas
 
   @Override
   public void step() {
+    settled = null;
     LiveView.State state = view.state();
     if (state == LiveView.State.CLOSED) {
       onViewEnded(view.failure().orElseGet(StoreClosedException::new));
@@ -123,6 +136,9 @@ final class Participant implements Participation, RecipeLoop.Recipe, SessionLeas
       loop.report(denial.get());
     } else if (!loop.isWaiting() && state != LiveView.State.STARTING) {
       advance(current);
+      if (current != null && !current.isJoining() && !loop.isWaiting() && current.hasStartedAll()) {
+        settled = new Settled(view, state, group.revision());
+      }
     }
   }
 
@@ -294,6 +310,12 @@ final class Participant implements Participation, RecipeLoop.Recipe, SessionLeas
   }
 
   /** The view notifies on a listener thread, and the application may have blocked all of them. */
+  @Override
+  public boolean awaitsRenewal() {
+    Settled last = settled;
+    return last == null || !last.isCurrent();
+  }
+
   @Override
   public void onLeaseRenewed() {
     loop.signal();

@@ -145,6 +145,11 @@ final class Seat {
     }
   }
 
+  /** Whether no partition is still starting, which time alone can change. */
+  boolean hasStartedAll() {
+    return owned.values().stream().allMatch(Ownership::hasStarted);
+  }
+
   private int count(Predicate<Ownership> which) {
     return (int) owned.values().stream().filter(Ownership::isWanted).filter(which).count();
   }

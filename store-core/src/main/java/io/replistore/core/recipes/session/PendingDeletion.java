@@ -99,6 +99,11 @@ public final class PendingDeletion implements SessionLease.Dependent {
   }
 
   @Override
+  public boolean awaitsRenewal() {
+    return true;
+  }
+
+  @Override
   public void onLeaseRenewed() {
     send();
   }

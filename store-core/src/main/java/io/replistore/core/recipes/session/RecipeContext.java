@@ -30,6 +30,7 @@ import java.util.function.Supplier;
  * @param blocked where long-lived recipes report that they cannot work
  * @param duties where recipes report their cleanup
  * @param events where recipes report losses and other events
+ * @param renewals the store's lease clock, if sessions can reach it without a request
  */
 public record RecipeContext(
     Executor listeners,
@@ -45,7 +46,8 @@ public record RecipeContext(
     Supplier<Duration> stall,
     BlockedRecipes blocked,
     Duties duties,
-    RecipeEvents events) {
+    RecipeEvents events,
+    LocalRenewals renewals) {
 
   /** A context that reports its events to the timings of {@code async}. */
   public RecipeContext(
@@ -76,7 +78,8 @@ public record RecipeContext(
         stall,
         blocked,
         duties,
-        new RecipeEvents(async.timings(), ticker));
+        new RecipeEvents(async.timings(), ticker),
+        LocalRenewals.NONE);
   }
 
   /**

@@ -3,6 +3,7 @@ package io.replistore.core.recipes.session;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.AsyncStore;
 import io.replistore.api.Revision;
+import io.replistore.api.cluster.Subscription;
 import io.replistore.api.cluster.TimingListener.RecipeEvent;
 import io.replistore.api.coordination.LossReason;
 import io.replistore.api.error.LeaseNotFoundException;
@@ -18,6 +19,7 @@ import io.replistore.core.threads.Tasks;
 import io.replistore.core.time.Backoff;
 import io.replistore.core.time.Nanos;
 import io.replistore.core.time.Ticker;
+import io.replistore.core.time.Upkeep;
 import io.replistore.core.util.Futures;
 import java.time.Duration;
 import java.util.List;
@@ -66,6 +68,7 @@ public final class SessionLease {
   private final Ticker ticker;
   private final Executor own;
   private final Supplier<Duration> stall;
+  private final LocalRenewals local;
   private final LeaseId id;
   private final Duration ttl;
   private final Duration margin;
@@ -81,6 +84,10 @@ public final class SessionLease {
   private final Set<Dependent> dependents = ConcurrentHashMap.newKeySet();
   private final Tickets tickets = new Tickets();
   private final Map<RecipeStore, Revision> gates = new ConcurrentHashMap<>();
+
+  private final Upkeep regularRenewal = new RegularRenewal();
+  private final Upkeep deadlineCheck = new DeadlineCheck();
+  private final Subscription announcement;
 
   private final Object lock = new Object();
 
@@ -100,7 +107,12 @@ public final class SessionLease {
     /** The lease has ended because of {@code reason}; called at most once. */
     void onLeaseEnd(LossReason reason);
 
-    /** A renewal was acknowledged, so the store is reachable. */
+    /** Whether it has anything to do in {@link #onLeaseRenewed}. Any thread; must not block. */
+    default boolean awaitsRenewal() {
+      return false;
+    }
+
+    /** A renewal that it awaits was acknowledged, so the store is reachable. */
     default void onLeaseRenewed() {}
   }
 
@@ -124,6 +136,7 @@ public final class SessionLease {
     this.ticker = context.ticker();
     this.own = context.own();
     this.stall = context.stall();
+    this.local = context.renewals();
     this.id = granted.id();
     this.ttl = granted.ttl();
     this.margin = margin;
@@ -134,6 +147,7 @@ public final class SessionLease {
     this.events = context.events();
     this.loss = new LossSignal(context);
     this.deadlineNanos = Nanos.plus(sentNanos, Nanos.of(validity));
+    this.announcement = local.announce(id, validity.dividedBy(RENEWALS_PER_TTL));
   }
 
   /** Begins to renew. Called once. */
@@ -194,10 +208,14 @@ public final class SessionLease {
     return ticker.nanos() >= deadlineNanos;
   }
 
-  /** The timer can fire, and set its successor, before this thread continues. */
   private void renewIn(Duration delay) {
+    renewIn(delay, this::renew);
+  }
+
+  /** The timer can fire, and set its successor, before this thread continues. */
+  private void renewIn(Duration delay, Runnable task) {
     long number = renewalTimers.incrementAndGet();
-    Ticker.Timer next = ticker.schedule(delay, this::renew);
+    Ticker.Timer next = ticker.schedule(delay, task);
     Ticker.Timer obsolete = next;
     synchronized (lock) {
       if (loss.reason() == null && number == renewalTimers.get()) {
@@ -221,7 +239,7 @@ public final class SessionLease {
       return;
     }
     long sentNanos = ticker.nanos() - stalled.toNanos();
-    renewIn(validity.minus(stalled).dividedBy(RENEWALS_PER_TTL));
+    renewIn(validity.minus(stalled).dividedBy(RENEWALS_PER_TTL), regularRenewal);
     CompletableFuture<?> unused =
         store
             .leases()
@@ -250,7 +268,66 @@ public final class SessionLease {
       }
       deadlineNanos = Math.max(deadlineNanos, Nanos.plus(sentNanos, Nanos.of(validity)));
     }
-    dependents.forEach(Dependent::onLeaseRenewed);
+    for (Dependent dependent : dependents) {
+      if (dependent.awaitsRenewal()) {
+        dependent.onLeaseRenewed();
+      }
+    }
+  }
+
+  /** A renewal that cannot fail, and that nothing waits for, only moves the deadline. */
+  private long idleUntilNanos() {
+    if (!local.isRoutine(id) || loss.reason() != null || isOver()) {
+      return Upkeep.BUSY;
+    }
+    for (Dependent dependent : dependents) {
+      if (dependent.awaitsRenewal()) {
+        return Upkeep.BUSY;
+      }
+    }
+    return Long.MAX_VALUE;
+  }
+
+  private final class RegularRenewal implements Upkeep {
+    @Override
+    public void run() {
+      renew();
+    }
+
+    @Override
+    public long intervalNanos() {
+      return Nanos.of(validity) / RENEWALS_PER_TTL;
+    }
+
+    @Override
+    public long idleUntilNanos() {
+      return SessionLease.this.idleUntilNanos();
+    }
+
+    @Override
+    public void onOmitted(long lastNanos) {
+      local.renewAt(id, lastNanos);
+      synchronized (lock) {
+        deadlineNanos = Math.max(deadlineNanos, Nanos.plus(lastNanos, Nanos.of(validity)));
+      }
+    }
+  }
+
+  private final class DeadlineCheck implements Upkeep {
+    @Override
+    public void run() {
+      watchDeadline();
+    }
+
+    @Override
+    public long intervalNanos() {
+      return 0;
+    }
+
+    @Override
+    public long idleUntilNanos() {
+      return SessionLease.this.idleUntilNanos();
+    }
   }
 
   /** Ends the lease at its deadline; checks again later if the deadline has moved. */
@@ -259,7 +336,7 @@ public final class SessionLease {
       return;
     }
     Duration left = Duration.ofNanos(Math.max(0, deadlineNanos - ticker.nanos()));
-    Ticker.Timer next = ticker.schedule(left, this::watchDeadline);
+    Ticker.Timer next = ticker.schedule(left, deadlineCheck);
     boolean isLate;
     synchronized (lock) {
       isLate = loss.reason() != null;
@@ -308,6 +385,7 @@ public final class SessionLease {
 
   /** Handles the consequences of the end. Called once. */
   private void afterEnd(LossReason why) {
+    announcement.close();
     cancelTimers();
     onEnd.accept(this);
     events.reportLoss(
