@@ -63,6 +63,7 @@ final class FencedRuns {
     synchronized (this) {
       owned.remove(hold.number(), hold);
     }
+    ownership.onHoldEnded();
     running().stream()
         .filter(run -> run.hold().equals(hold))
         .forEach(run -> evict(run, "ownership lost: " + reason));
@@ -166,16 +167,18 @@ final class FencedRuns {
   /** Admits no new run under {@code hold}. The result completes when it may be released. */
   CompletableFuture<Void> handOver(Hold hold) {
     CompletableFuture<Void> ready = new CompletableFuture<>();
+    boolean isIdle;
     synchronized (this) {
       if (!owned.remove(hold.number(), hold)) {
         return handOvers.getOrDefault(hold, CompletableFuture.completedFuture(null));
       }
       handOvers.put(hold, ready);
-      if (!isIdle(hold)) {
-        return ready;
-      }
+      isIdle = isIdle(hold);
     }
-    release(hold);
+    ownership.onHoldEnded();
+    if (isIdle) {
+      release(hold);
+    }
     return ready;
   }
 

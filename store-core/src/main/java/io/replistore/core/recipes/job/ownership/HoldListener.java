@@ -7,6 +7,9 @@ public interface HoldListener {
   /** {@link Ownership#holds} or the other owners may have changed. */
   void onChange();
 
+  /** A hold was lost, or admits no further run. */
+  void onHoldEnded();
+
   /** The last run under {@code hold} has returned. It is released when the result completes. */
   CompletableFuture<?> beforeRelease(Hold hold);
 

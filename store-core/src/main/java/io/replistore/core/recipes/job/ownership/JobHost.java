@@ -7,9 +7,11 @@ import io.replistore.core.recipes.request.BlockedRecipes;
 import io.replistore.core.recipes.request.RecipeStore;
 import io.replistore.core.recipes.session.RecipeLoop;
 import io.replistore.core.time.Ticker;
+import io.replistore.core.time.Upkeep;
 import io.replistore.core.util.Futures;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,6 +32,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class JobHost {
   private static final Logger log = LoggerFactory.getLogger(JobHost.class);
+
+  /** A wall clock is compared with the monotonic one at least this often. */
+  public static final Duration CLOCK_CHECK = Duration.ofSeconds(5);
 
   /** How long calls wait for an undecided owner, unless the session TTL needs more. */
   private static final Duration UNDECIDED_WAIT = Duration.ofSeconds(30);
@@ -42,6 +48,8 @@ public final class JobHost {
   private final Fitness fitness;
   private final Set<Delayed> timers = ConcurrentHashMap.newKeySet();
   private final Queue<Supplier<CompletableFuture<?>>> closers = new ConcurrentLinkedQueue<>();
+  private final InstantSource clock = this::now;
+  private final ClockWatch clockWatch = new ClockWatch(this);
   private volatile boolean isClosed;
 
   public JobHost(JobSite site, JobThreads threads, ElectionEvents events, Duration undecidedWait) {
@@ -126,6 +134,11 @@ public final class JobHost {
     return threads.isInline() ? now.plusNanos(Math.floorMod(nanos(), 1_000_000L)) : now;
   }
 
+  /** The same object for all jobs, so that it is checked once. */
+  public InstantSource clock() {
+    return clock;
+  }
+
   /** Runs {@code task} on the loop, after the tasks that were posted before. It must not block. */
   public void post(Runnable task) {
     loop.post(() -> runLogged(task));
@@ -134,8 +147,51 @@ public final class JobHost {
   /** As {@link #post}, after a delay. Returns what cancels it. */
   public Subscription after(Duration delay, Runnable task) {
     Delayed delayed = new Delayed(task);
+    return schedule(delay, delayed, () -> post(delayed));
+  }
+
+  /**
+   * As {@link #after}, for a task that repeats at {@code interval}, and finds nothing to do before
+   * the monotonic time {@code idleUntil}; see {@link Upkeep}.
+   */
+  public Subscription poll(Duration interval, LongSupplier idleUntil, Runnable task) {
+    Delayed delayed = new Delayed(task);
+    return schedule(interval, delayed, new Poll(interval, idleUntil, () -> post(delayed)));
+  }
+
+  private record Poll(Duration interval, LongSupplier idleUntil, Runnable task) implements Upkeep {
+    @Override
+    public void run() {
+      task.run();
+    }
+
+    @Override
+    public long intervalNanos() {
+      return interval.toNanos();
+    }
+
+    @Override
+    public long idleUntilNanos() {
+      return idleUntil.getAsLong();
+    }
+  }
+
+  /**
+   * Calls {@code wake}, which must only post, when {@code wallClock} shows {@code time}, or soon
+   * after that clock was set. Call this, and close the result, on the loop.
+   */
+  public Subscription sleepUntil(InstantSource wallClock, Instant time, Runnable wake) {
+    Subscription watch = clockWatch.add(wallClock, wake);
+    Subscription timer = after(Duration.between(wallClock.instant(), time), wake);
+    return () -> {
+      timer.close();
+      watch.close();
+    };
+  }
+
+  private Subscription schedule(Duration delay, Delayed delayed, Runnable onDue) {
     timers.add(delayed);
-    delayed.timer = threads.ticker().schedule(delay, () -> post(delayed));
+    delayed.timer = threads.ticker().schedule(delay, onDue);
     if (isClosed) {
       delayed.close();
     }

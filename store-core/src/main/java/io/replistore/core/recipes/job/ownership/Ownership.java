@@ -385,6 +385,10 @@ public final class Ownership {
     listeners.forEach(HoldListener::onChange);
   }
 
+  void onHoldEnded() {
+    listeners.forEach(HoldListener::onHoldEnded);
+  }
+
   CompletableFuture<Void> beforeRelease(Hold hold) {
     return recordWait.of(
         CompletableFuture.allOf(

@@ -155,7 +155,7 @@ final class FailingOwner {
     return isAbsent() || (mayWorkElsewhere && host.nanos() - nextTrialNanos >= 0);
   }
 
-  private boolean isAbsent() {
+  boolean isAbsent() {
     return host.nanos() - absentUntilNanos < 0;
   }
 

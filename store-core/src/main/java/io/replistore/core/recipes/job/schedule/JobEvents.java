@@ -79,6 +79,11 @@ public final class JobEvents {
         .findFirst();
   }
 
+  /** Whether nothing is left to log, and there is no problem whose end must be reported. */
+  boolean isSettled() {
+    return unlogged == null && problem().isEmpty();
+  }
+
   /** Passes the {@link #problem} on to the store's health. */
   void report() {
     problem().ifPresentOrElse(text -> status.onBlocked("it " + text), status::onWorking);

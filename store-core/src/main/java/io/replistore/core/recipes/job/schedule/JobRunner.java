@@ -9,6 +9,8 @@ import io.replistore.core.recipes.job.ownership.HoldListener;
 import io.replistore.core.recipes.job.ownership.JobHost;
 import io.replistore.core.recipes.job.ownership.Ownership;
 import io.replistore.core.recipes.job.schedule.JobEvents.Count;
+import io.replistore.core.time.Nanos;
+import io.replistore.core.time.Upkeep;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -33,17 +35,23 @@ import org.jspecify.annotations.Nullable;
  *                                     +--> record the hand-over --> release the hold
  * </pre>
  *
+ * <p>While anything is in progress, it takes a step every few seconds. Otherwise it rests until
+ * shortly before its next due time.
+ *
  * <p>The state belongs to the host's loop, to which the methods that are not private post.
  */
 public final class JobRunner implements HoldListener, RunListener {
 
-  /** The wall clock is compared with the monotonic one at least this often. */
-  private static final Duration SLEEP_MAX = Duration.ofSeconds(5);
+  /** The longest time between two steps, unless the job rests. */
+  private static final Duration SLEEP_MAX = JobHost.CLOCK_CHECK;
+
+  /** A rest ends one step before the due time, so a shorter one would save nothing. */
+  private static final Duration REST_MIN = SLEEP_MAX.multipliedBy(2);
 
   private static final Duration PAUSE = Duration.ofMillis(250);
   private static final Duration REPEAT_PAUSE = Duration.ofSeconds(5);
 
-  /** A wait for the store of up to a failover does not count as the run's own time. */
+  /** A wait for the library of up to a failover does not count as the run's own time. */
   private static final Duration FAILOVER = Duration.ofSeconds(5);
 
   /** An executor can discard a rerun silently, and regular runs must not wait for it forever. */
@@ -79,6 +87,9 @@ public final class JobRunner implements HoldListener, RunListener {
   /** The next tick of this instance's own schedule, which it skips if it owns nothing. */
   private Instant ownTick;
 
+  /** Until when a step finds nothing to do; null if something is in progress. */
+  private volatile @Nullable Instant restsUntil;
+
   private volatile Instant nextHere;
   private volatile @Nullable Future<?> submitted;
 
@@ -107,7 +118,7 @@ public final class JobRunner implements HoldListener, RunListener {
 
   /** A plain job with an interval. */
   public static JobRunner every(JobSetup setup, Duration period) {
-    InstantSource clock = setup.ownership().host()::now;
+    InstantSource clock = setup.ownership().host().clock();
     return new JobRunner(
         setup, clock, IntervalCadence.every(period, clock.instant(), setup.catchUp()));
   }
@@ -116,7 +127,7 @@ public final class JobRunner implements HoldListener, RunListener {
   public static JobRunner interval(
       JobSetup setup, Duration period, boolean isFixedDelay, Duration initialDelay) {
 
-    InstantSource clock = setup.ownership().host()::now;
+    InstantSource clock = setup.ownership().host().clock();
     return new JobRunner(
         setup,
         clock,
@@ -184,7 +195,20 @@ public final class JobRunner implements HoldListener, RunListener {
 
   @Override
   public CompletableFuture<?> beforeRelease(Hold hold) {
-    return onLoop(() -> partitions.release(hold));
+    return onLoop(
+        () -> {
+          onHoldEnded(); // A step must report the outcome of this write.
+          return partitions.release(hold);
+        });
+  }
+
+  @Override
+  public void onHoldEnded() {
+    if (host.threads().isInline()) {
+      restsUntil = null; // It has kept its steps.
+    } else {
+      onChange();
+    }
   }
 
   @Override
@@ -217,6 +241,7 @@ public final class JobRunner implements HoldListener, RunListener {
   private void step() {
     isStepPosted.set(false);
     timer.close();
+    restsUntil = null;
     if (isCancelled) {
       if (openRuns == 0) {
         CompletableFuture<?> unused =
@@ -236,8 +261,29 @@ public final class JobRunner implements HoldListener, RunListener {
       sleep = advance(partitions.now());
     } finally {
       events.report();
-      timer = host.after(sleep, this::step);
+      timer = scheduleStep(sleep);
     }
+  }
+
+  /**
+   * A resting job leaves the wall clock to its host. Without threads there is no wake-up to save,
+   * so it keeps its own steps, whose times a test can observe, and a manual clock omits them.
+   */
+  private Subscription scheduleStep(Duration sleep) {
+    Instant until = restsUntil;
+    if (until != null && host.threads().isInline()) {
+      return host.poll(SLEEP_MAX, this::idleUntilNanos, this::step);
+    }
+    return until == null || reruns.isPolling()
+        ? host.after(sleep, this::step)
+        : host.sleepUntil(clock, until.minus(SLEEP_MAX), this::onChange);
+  }
+
+  private long idleUntilNanos() {
+    Instant until = restsUntil;
+    return until == null || !reruns.isUpToDate()
+        ? Upkeep.BUSY
+        : Nanos.plus(host.nanos(), Nanos.of(Duration.between(clock.instant(), until)));
   }
 
   /** Does what is due, and returns the time until more may be. */
@@ -278,7 +324,22 @@ public final class JobRunner implements HoldListener, RunListener {
       }
     }
     events.logMissed();
+    Instant next = Times.min(nextHere, ownTick);
+    if (next.isAfter(now.plus(REST_MIN)) && active.size() == holds.size() && isSettled(active)) {
+      restsUntil = next;
+    }
     return Duration.between(now, wake);
+  }
+
+  /** Whether nothing is in progress whose end only a later step would notice. */
+  private boolean isSettled(List<PartitionSchedule> active) {
+    return !isWithScheduler
+        && openRuns == 0
+        && !ownership.isPaused()
+        && !failing.isAbsent()
+        && !reruns.hasPending()
+        && partitions.isSettled(active)
+        && events.isSettled();
   }
 
   private Instant startOf(PartitionSchedule partition, Instant now) {
@@ -378,7 +439,7 @@ public final class JobRunner implements HoldListener, RunListener {
     Instant now = partitions.now();
     Duration took =
         Duration.ofNanos(
-            host.nanos() - begunNanos - Math.min(run.storeWait().toNanos(), FAILOVER.toNanos()));
+            host.nanos() - begunNanos - Math.min(run.waited().toNanos(), FAILOVER.toNanos()));
     for (PartitionSchedule partition : dispatched) {
       if (partition.schedulerFreed() && !isCancelled && ownership.admits(partition.hold)) {
         // A slow run, as in a cold JVM, must not cost the ticks that this instance has inherited.

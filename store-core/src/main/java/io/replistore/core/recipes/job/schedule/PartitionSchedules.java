@@ -149,6 +149,11 @@ final class PartitionSchedules {
     return active;
   }
 
+  /** Whether no record is being read or written, or waits for a checkpoint. */
+  boolean isSettled(List<PartitionSchedule> active) {
+    return !isReading && writer.isIdle() && active.stream().noneMatch(PartitionSchedule::isDirty);
+  }
+
   private @Nullable PartitionSchedule find(Hold hold) {
     PartitionSchedule partition = latest.get(hold.number());
     return partition != null && partition.hold.equals(hold) ? partition : null;

@@ -69,6 +69,10 @@ final class RecordWriter {
     return write.result();
   }
 
+  boolean isIdle() {
+    return inFlight == 0;
+  }
+
   private void sendWaiting() {
     while (inFlight < IN_FLIGHT_MAX && !waiting.isEmpty()) {
       PartitionSchedule partition = waiting.keySet().iterator().next();

@@ -28,6 +28,10 @@ final class RerunRequests {
   private List<RerunRequest> pending = List.of();
   private boolean isReading;
   private long pollNanos;
+  private volatile boolean isPolling;
+
+  /** In a store without threads, the revision at which the last poll has found no request. */
+  private volatile long emptyAtRevision = -1;
 
   RerunRequests(JobHost host, JobStore store, RecipeKeys keys, Runnable onFound) {
     this.host = host;
@@ -38,19 +42,38 @@ final class RerunRequests {
   }
 
   void poll(List<PartitionSchedule> active) {
-    if (!isReading
-        && host.nanos() - pollNanos >= 0
-        && active.stream()
-            .anyMatch(partition -> !partition.record().failures().equals(Failures.NONE))) {
+    isPolling =
+        active.stream().anyMatch(partition -> !partition.record().failures().equals(Failures.NONE));
+    if (isPolling && !isReading && host.nanos() - pollNanos >= 0) {
       isReading = true;
       host.offload(this::read);
     }
   }
 
+  /** Whether {@link #poll} must be called regularly. */
+  boolean isPolling() {
+    return isPolling;
+  }
+
+  /** Whether a poll would find nothing. Any thread, but only in a store without threads. */
+  boolean isUpToDate() {
+    try {
+      return !isPolling || emptyAtRevision == revision();
+    } catch (StoreException e) {
+      return false;
+    }
+  }
+
+  private long revision() {
+    return host.store().status().revision().value();
+  }
+
   private void read() {
     List<RerunRequest> found = new ArrayList<>();
     try {
+      long revision = host.threads().isInline() ? revision() : -1;
       found.addAll(store.pendingReruns(keys));
+      emptyAtRevision = found.isEmpty() ? revision : -1;
     } catch (StoreException e) {
       log.debug("cannot read the rerun requests of a job", e);
     } finally {
@@ -65,6 +88,10 @@ final class RerunRequests {
     if (!found.isEmpty()) {
       onFound.run();
     }
+  }
+
+  boolean hasPending() {
+    return !pending.isEmpty();
   }
 
   /** Offers no request until the next poll. */

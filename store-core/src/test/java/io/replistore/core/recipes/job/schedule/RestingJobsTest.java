@@ -1,0 +1,147 @@
+package io.replistore.core.recipes.job.schedule;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.coordination.Session;
+import io.replistore.core.InMemoryStore;
+import io.replistore.core.recipes.job.ownership.ElectionEvents;
+import io.replistore.core.recipes.job.ownership.JobHost;
+import io.replistore.core.recipes.job.ownership.JobRegistry;
+import io.replistore.core.recipes.job.ownership.JobScope;
+import io.replistore.core.recipes.job.ownership.JobSite;
+import io.replistore.core.recipes.job.ownership.JobThreads;
+import io.replistore.core.recipes.job.ownership.Ownership;
+import io.replistore.core.recipes.session.SessionSource;
+import io.replistore.core.time.CountingTicker;
+import io.replistore.core.time.ManualTicker;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Daily jobs on a host that behaves like one with threads, but follows a manual clock. */
+class RestingJobsTest {
+  private final ManualTicker clock = new ManualTicker();
+  private final ReplicatedStore store = InMemoryStore.create(o -> o.ticker(clock));
+  private final SessionSource sessions = ((SessionSource.Provider) store.coordination()).sessions();
+  private final CountingTicker timers = new CountingTicker(sessions.context().ticker());
+  private final Session session = store.coordination().openSession();
+  private final JobHost host = newHost();
+  private final JobStore records = new JobStore(host);
+  private final AtomicInteger clockReads = new AtomicInteger();
+  private final List<Instant> starts = new ArrayList<>();
+  private Duration clockSetBy = Duration.ZERO;
+
+  /** As the clock of a Spring scheduler, it is not the store's. */
+  private final InstantSource wallClock =
+      () -> {
+        clockReads.incrementAndGet();
+        return host.now().plus(clockSetBy);
+      };
+
+  @AfterEach
+  void close() {
+    store.close();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 0", "2000, 0", "50, 2"})
+  void idleHour_takesOneTimerPerClockCheck(int jobs, int partitions) {
+    for (int i = 0; i < jobs; i++) {
+      start("job" + i, partitions);
+    }
+    clock.advance(Duration.ofMinutes(2));
+    int timersBefore = timers.total();
+    clockReads.set(0);
+
+    clock.advance(Duration.ofHours(1));
+
+    assertThat(timers.total() - timersBefore).isEqualTo(720);
+    assertThat(clockReads).hasValue(720);
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {-3_600_000, -200, 0, 200, 3_600_000})
+  void clockIsSet_theJobStartsOnTime(long millis) {
+    start("job", 0);
+    clock.advance(Duration.ofHours(12));
+
+    clockSetBy = Duration.ofMillis(millis);
+    clock.advance(Duration.ofHours(14));
+
+    assertThat(starts).containsExactly(Instant.EPOCH.plus(Duration.ofDays(1)));
+  }
+
+  @Test
+  void clockIsSetPastTheDueTime_theJobStartsAtTheNextCheck() {
+    start("job", 0);
+    clock.advance(Duration.ofHours(12));
+
+    clockSetBy = Duration.ofHours(13);
+    clock.advance(JobHost.CLOCK_CHECK);
+
+    assertThat(starts).hasSize(1);
+  }
+
+  @Test
+  void holdIsLost_theJobDoesNotRunAndLeavesNoTimer() {
+    JobRunner job = start("job", 0);
+    clock.advance(Duration.ofHours(12));
+
+    session.close();
+    clock.advance(Duration.ofHours(13));
+    job.cancel(false);
+    host.close().join();
+
+    assertThat(starts).isEmpty();
+    assertThat(timers.scheduled()).isZero();
+  }
+
+  private JobHost newHost() {
+    JobThreads inline = JobThreads.of(sessions.context());
+    return new JobHost(
+        JobSite.of(session, sessions),
+        new JobThreads(timers, inline.loop(), inline.blocking(), /* isInline= */ false, () -> {}),
+        ElectionEvents.NONE,
+        Duration.ofHours(1));
+  }
+
+  private JobRunner start(String name, int partitions) {
+    JobScope scope = partitions == 0 ? JobScope.election(name) : JobScope.group(name, partitions);
+    JobRegistry registry = new JobRegistry(() -> host);
+    Ownership ownership = registry.of(scope);
+    JobSetup setup =
+        new JobSetup(
+            name,
+            JobStore.idOf(scope, name),
+            this::call,
+            LoggingExecutor.inline(name, host),
+            ownership,
+            records,
+            Duration.ZERO,
+            /* isShared= */ false);
+    Ticks daily = time -> time.truncatedTo(ChronoUnit.DAYS).plus(Duration.ofDays(1));
+    JobRunner runner = JobRunner.ticking(setup, daily, wallClock);
+    runner.start();
+    registry.start();
+    ownership.join();
+    return runner;
+  }
+
+  private boolean call(DueRun due) {
+    try {
+      return due.execute(Duration.ZERO, run -> starts.add(wallClock.instant()));
+    } catch (Throwable e) {
+      throw new AssertionError(e);
+    }
+  }
+}
