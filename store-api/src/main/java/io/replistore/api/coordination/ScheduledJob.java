@@ -12,11 +12,9 @@ package io.replistore.api.coordination;
  *     "settle", Schedule.daily(LocalTime.of(2, 0), ZoneOffset.UTC), run -> settle(run.dueTime()));
  * }</pre>
  *
- * <p><b>Threads.</b> Each run has a daemon thread to itself, which is named after the job and has
- * the context class loader of the thread that scheduled it. The threads are reused among jobs, and
- * more are started while runs wait for one, so a handler may block. The runs of a job never overlap
- * on one instance. In an in-memory store with a manual clock, the runs are made inside the call
- * that advances the clock, which also throws a handler's {@link AssertionError}.
+ * <p><b>Threads.</b> The job has a daemon thread of its own, and its runs never overlap on one
+ * instance. In an in-memory store with a manual clock, the runs are made inside the call that
+ * advances the clock, which also throws a handler's {@link AssertionError}.
  *
  * <p><b>Interrupts.</b> A run is interrupted at its {@linkplain JobOptions#runTimeout timeout},
  * when this instance loses the job, and when {@link #close} stops waiting. A run that is still

@@ -30,6 +30,7 @@ import io.replistore.core.recipes.job.schedule.LoggingExecutor;
 import io.replistore.core.recipes.job.schedule.Ticks;
 import io.replistore.core.recipes.request.BlockedRecipes;
 import io.replistore.core.recipes.session.BoundSession;
+import io.replistore.core.threads.DaemonPool;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.time.Instant;
 import java.util.List;
@@ -52,6 +53,7 @@ final class PlainJob implements ScheduledJob {
   private final JobOptions options;
   private final JobRegistry registry;
   private final Ownership ownership;
+  private final DaemonPool thread;
   private final JobRunner runner;
   private final Function<PlainJob, CompletableFuture<?>> onEnded;
   private final AtomicBoolean isStopping = new AtomicBoolean();
@@ -90,11 +92,11 @@ final class PlainJob implements ScheduledJob {
     this.onEnded = onEnded;
     this.registry = new JobRegistry(() -> host);
     this.ownership = registry.of(scope);
-    String threadName = "replistore-job-" + MessageText.line(name) + "-1";
+    this.thread = new DaemonPool("replistore-job-" + MessageText.line(name), 1, 1, () -> {});
     JobExecutor executor =
         host.threads().isInline()
             ? LoggingExecutor.inline(name, host)
-            : new LoggingExecutor(name, instance.pool().as(threadName), /* isInline= */ false);
+            : new LoggingExecutor(name, thread, /* isInline= */ false);
     JobSetup setup =
         new JobSetup(
             shown,
@@ -156,7 +158,6 @@ final class PlainJob implements ScheduledJob {
   }
 
   private boolean call(DueRun due) {
-    due.excuseQueueing();
     try {
       due.execute(options.runTimeout(), run -> handler.run(new Call(run)));
     } catch (RuntimeException | Error e) {
@@ -188,6 +189,7 @@ final class PlainJob implements ScheduledJob {
     runner.cancel(false);
     ownership.close();
     instance.store().undeclare(id);
+    thread.shutdown();
     return onEnded.apply(this);
   }
 

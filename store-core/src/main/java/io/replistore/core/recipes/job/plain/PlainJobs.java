@@ -42,8 +42,7 @@ public final class PlainJobs {
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
   /** A host, and the names of its jobs. It is closed with the last one. */
-  record Instance(
-      SessionSource sessions, JobHost host, JobStore store, RunPool pool, Set<String> names) {}
+  record Instance(SessionSource sessions, JobHost host, JobStore store, Set<String> names) {}
 
   private PlainJobs() {}
 
@@ -123,8 +122,7 @@ public final class PlainJobs {
             ElectionEvents.NONE,
             JobHost.undecidedWaitFor(sessions.registry().defaults().ttl()));
     JobStore store = JobStore.plain(host, id -> isDeclared(sessions, id));
-    Instance added =
-        new Instance(sessions, host, store, new RunPool(host), new HashSet<>(Set.of(name)));
+    Instance added = new Instance(sessions, host, store, new HashSet<>(Set.of(name)));
     instances.add(added);
     return added;
   }

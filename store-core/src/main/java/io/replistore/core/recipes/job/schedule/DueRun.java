@@ -29,10 +29,9 @@ public final class DueRun {
   private final JobRunner job;
   private final RunListener listener;
   private final Map<PartitionSchedule, NextRun> calls;
-  private final long createdNanos;
   private final Set<PartitionSchedule> started = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean isClaimed = new AtomicBoolean();
-  private final AtomicLong waitedNanos = new AtomicLong();
+  private final AtomicLong storeNanos = new AtomicLong();
   private volatile boolean hasSucceeded;
   private volatile @Nullable Throwable failure;
   private volatile boolean isWithdrawn;
@@ -41,17 +40,11 @@ public final class DueRun {
     this.job = job;
     this.listener = listener;
     this.calls = calls;
-    this.createdNanos = job.ownership().host().nanos();
   }
 
-  /** How long it has waited for its records, and for a thread of the library. */
-  Duration waited() {
-    return Duration.ofNanos(waitedNanos.get());
-  }
-
-  /** Its time in the executor's queue is the library's delay, and must not cost the job a tick. */
-  public void excuseQueueing() {
-    waitedNanos.addAndGet(job.ownership().host().nanos() - createdNanos);
+  /** How long it has waited for its records. */
+  Duration storeWait() {
+    return Duration.ofNanos(storeNanos.get());
   }
 
   void run() {
@@ -163,7 +156,7 @@ public final class DueRun {
     } catch (ExecutionException | TimeoutException e) {
       return false;
     } finally {
-      waitedNanos.addAndGet(job.ownership().host().nanos() - begun);
+      storeNanos.addAndGet(job.ownership().host().nanos() - begun);
     }
   }
 

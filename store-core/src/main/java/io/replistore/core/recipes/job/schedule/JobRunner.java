@@ -17,6 +17,7 @@ import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -51,7 +52,7 @@ public final class JobRunner implements HoldListener, RunListener {
   private static final Duration PAUSE = Duration.ofMillis(250);
   private static final Duration REPEAT_PAUSE = Duration.ofSeconds(5);
 
-  /** A wait for the library of up to a failover does not count as the run's own time. */
+  /** A wait for the store of up to a failover does not count as the run's own time. */
   private static final Duration FAILOVER = Duration.ofSeconds(5);
 
   /** An executor can discard a rerun silently, and regular runs must not wait for it forever. */
@@ -274,9 +275,15 @@ public final class JobRunner implements HoldListener, RunListener {
     if (until != null && host.threads().isInline()) {
       return host.poll(SLEEP_MAX, this::idleUntilNanos, this::step);
     }
-    return until == null || reruns.isPolling()
-        ? host.after(sleep, this::step)
-        : host.sleepUntil(clock, until.minus(SLEEP_MAX), this::onChange);
+    Optional<Subscription> watch = until == null ? Optional.empty() : reruns.watch(this::onChange);
+    if (until == null || watch.isEmpty()) {
+      return host.after(sleep, this::step);
+    }
+    Subscription rest = host.sleepUntil(clock, until.minus(SLEEP_MAX), this::onChange);
+    return () -> {
+      rest.close();
+      watch.get().close();
+    };
   }
 
   private long idleUntilNanos() {
@@ -439,7 +446,7 @@ public final class JobRunner implements HoldListener, RunListener {
     Instant now = partitions.now();
     Duration took =
         Duration.ofNanos(
-            host.nanos() - begunNanos - Math.min(run.waited().toNanos(), FAILOVER.toNanos()));
+            host.nanos() - begunNanos - Math.min(run.storeWait().toNanos(), FAILOVER.toNanos()));
     for (PartitionSchedule partition : dispatched) {
       if (partition.schedulerFreed() && !isCancelled && ownership.admits(partition.hold)) {
         // A slow run, as in a cold JVM, must not cost the ticks that this instance has inherited.

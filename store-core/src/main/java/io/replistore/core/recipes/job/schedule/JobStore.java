@@ -1,14 +1,15 @@
 package io.replistore.core.recipes.job.schedule;
 
 import io.replistore.api.Bytes;
-import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
+import io.replistore.api.Revision;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.internal.MessageText;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.RangeOptions;
+import io.replistore.api.kv.RangeResult;
 import io.replistore.core.recipes.job.JobKeys;
 import io.replistore.core.recipes.job.JobRecord;
 import io.replistore.core.recipes.job.RerunRequest;
@@ -26,6 +27,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -111,10 +113,16 @@ public final class JobStore {
     declared.remove(id);
   }
 
+  /** The revision of a read that has found no rerun request; empty if there is one. Blocks. */
+  Optional<Revision> revisionWithoutReruns(RecipeKeys keys) {
+    RangeResult first =
+        store().kv().range(JobKeys.requests(keys).all(), o -> o.serializable().limit(1));
+    return first.keyValues().isEmpty() ? Optional.of(first.revision()) : Optional.empty();
+  }
+
   /** The requests that a partition has yet to finish, oldest first. Deletes the others. Blocks. */
   List<RerunRequest> pendingReruns(RecipeKeys keys) {
-    KeyRange requests = JobKeys.requests(keys).all();
-    if (store().kv().range(requests, o -> o.serializable().limit(1)).keyValues().isEmpty()) {
+    if (revisionWithoutReruns(keys).isPresent()) {
       return List.of();
     }
     StoredJob job = StoredJob.of(store().kv().stream(keys.all()));

@@ -1,7 +1,13 @@
 package io.replistore.core.recipes.job.schedule;
 
+import io.replistore.api.KeyRange;
+import io.replistore.api.Revision;
+import io.replistore.api.cluster.Subscription;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.watch.WatchListener;
+import io.replistore.api.watch.Watcher;
 import io.replistore.core.recipes.job.Failures;
+import io.replistore.core.recipes.job.JobKeys;
 import io.replistore.core.recipes.job.RerunRequest;
 import io.replistore.core.recipes.job.ownership.JobHost;
 import io.replistore.core.recipes.session.RecipeKeys;
@@ -10,12 +16,15 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Finds the reruns that operators have requested for one job. It polls, which needs no recovery
- * after an outage, and only once the job has had a failure. The state belongs to the host's loop.
+ * after an outage, and only once the job has had a failure. While the job rests, a watch replaces
+ * the polls. The state belongs to the host's loop.
  */
 final class RerunRequests {
   private static final Logger log = LoggerFactory.getLogger(RerunRequests.class);
@@ -30,7 +39,7 @@ final class RerunRequests {
   private long pollNanos;
   private volatile boolean isPolling;
 
-  /** In a store without threads, the revision at which the last poll has found no request. */
+  /** The revision at which the last poll has found no request, or -1. */
   private volatile long emptyAtRevision = -1;
 
   RerunRequests(JobHost host, JobStore store, RecipeKeys keys, Runnable onFound) {
@@ -50,9 +59,40 @@ final class RerunRequests {
     }
   }
 
-  /** Whether {@link #poll} must be called regularly. */
-  boolean isPolling() {
-    return isPolling;
+  /**
+   * Calls {@code wake} when a poll may find something, until the result is closed. Empty if the job
+   * must continue to poll.
+   */
+  Optional<Subscription> watch(Runnable wake) {
+    if (!isPolling) {
+      return Optional.of(() -> {});
+    }
+    long emptyAt = emptyAtRevision;
+    if (emptyAt < 0) {
+      return Optional.empty();
+    }
+    // The end of the watch also leads back to polling, so the watch needs no recovery either.
+    AtomicBoolean isOpen = new AtomicBoolean(true);
+    WatchListener listener =
+        signal -> {
+          if (isOpen.get()) {
+            emptyAtRevision = -1;
+            wake.run();
+          }
+        };
+    try {
+      KeyRange requests = JobKeys.requests(keys).all();
+      Watcher watcher =
+          host.store().watch().watch(requests, o -> o.from(Revision.of(emptyAt).next()), listener);
+      return Optional.of(
+          () -> {
+            isOpen.set(false);
+            watcher.close();
+          });
+    } catch (StoreException e) {
+      log.debug("cannot watch the rerun requests of a job", e);
+      return Optional.empty();
+    }
   }
 
   /** Whether a poll would find nothing. Any thread, but only in a store without threads. */
@@ -71,9 +111,10 @@ final class RerunRequests {
   private void read() {
     List<RerunRequest> found = new ArrayList<>();
     try {
-      long revision = host.threads().isInline() ? revision() : -1;
-      found.addAll(store.pendingReruns(keys));
-      emptyAtRevision = found.isEmpty() ? revision : -1;
+      emptyAtRevision = store.revisionWithoutReruns(keys).map(Revision::value).orElse(-1L);
+      if (emptyAtRevision < 0) {
+        found.addAll(store.pendingReruns(keys));
+      }
     } catch (StoreException e) {
       log.debug("cannot read the rerun requests of a job", e);
     } finally {

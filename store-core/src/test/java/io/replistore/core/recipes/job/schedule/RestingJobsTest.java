@@ -39,6 +39,7 @@ class RestingJobsTest {
   private final JobStore records = new JobStore(host);
   private final AtomicInteger clockReads = new AtomicInteger();
   private final List<Instant> starts = new ArrayList<>();
+  private boolean isFailing;
   private Duration clockSetBy = Duration.ZERO;
 
   /** As the clock of a Spring scheduler, it is not the store's. */
@@ -67,6 +68,27 @@ class RestingJobsTest {
 
     assertThat(timers.total() - timersBefore).isEqualTo(720);
     assertThat(clockReads).hasValue(720);
+  }
+
+  @Test
+  void jobHasFailed_restsToo_andStartsARequestedRerun() {
+    isFailing = true;
+    start("job", 0);
+    clock.advance(Duration.ofHours(25));
+    isFailing = false;
+    int timersBefore = timers.total();
+    clockReads.set(0);
+
+    clock.advance(Duration.ofHours(1));
+
+    assertThat(timers.total() - timersBefore).isEqualTo(720);
+    assertThat(clockReads).hasValue(720);
+
+    String id = JobStore.idOf(JobScope.election("job"), "job");
+    assertThat(store.coordination().admin().rerun(id, Instant.MIN, Instant.MAX)).isEqualTo(1);
+    clock.advance(JobHost.CLOCK_CHECK);
+
+    assertThat(starts).hasSize(1);
   }
 
   @ParameterizedTest
@@ -139,7 +161,16 @@ class RestingJobsTest {
 
   private boolean call(DueRun due) {
     try {
-      return due.execute(Duration.ZERO, run -> starts.add(wallClock.instant()));
+      return due.execute(
+          Duration.ZERO,
+          run -> {
+            if (isFailing) {
+              throw new IllegalStateException("planned");
+            }
+            starts.add(wallClock.instant());
+          });
+    } catch (IllegalStateException planned) {
+      return false;
     } catch (Throwable e) {
       throw new AssertionError(e);
     }
