@@ -135,6 +135,28 @@ final class Mishaps {
     cluster.awaitHealthy();
   }
 
+  /** A value changes just after a check, and no process lives until its next periodic check. */
+  void alterValueBetweenRestarts() {
+    Duration life = Duration.ofSeconds(16);
+    operator.redeploy(config -> config.corruptionCheckInterval(Duration.ofSeconds(25)));
+    SimulatedMember victim = victim();
+    var unused = operator.get(store -> store.kv().put("/restarted", "1000"));
+    simulation.sleep(life);
+    operator.on(victim, store -> store.kv().get("/restarted"));
+    victim.stop();
+    new DataFiles(simulation, victim).alterValue("/restarted");
+    AtomicBoolean isWrong = new AtomicBoolean(true);
+    for (int lives = 0; isWrong.get(); lives++) {
+      assertThat(lives).as("restarts without a corruption check").isLessThan(6);
+      operator.shutDown(cluster.members());
+      cluster.members().forEach(SimulatedMember::restart);
+      simulation.sleep(life);
+      operator.on(
+          victim, store -> isWrong.set(!store.kv().get("/restarted").utf8().equals("1000")));
+    }
+    cluster.awaitHealthy();
+  }
+
   /** A member that is one side of a dispute gets a snapshot, and must keep its data first. */
   void replaceDisputedData() {
     operator.redeploy(

@@ -22,7 +22,8 @@ enum RareIncident {
   BLOCKED_LISTENER,
   LONG_TAIL,
   SLOW_NETWORK,
-  REPAIR_UNDER_SUBSCRIPTION;
+  REPAIR_UNDER_SUBSCRIPTION,
+  DAMAGE_BETWEEN_RESTARTS;
 
   static void runAny(ClusterOperator operator, MemberChanges changes) {
     Plan plan = operator.deployment.plan;
@@ -40,7 +41,8 @@ enum RareIncident {
   boolean isPossible(boolean hasAutopilot) {
     return switch (this) {
       case DEMOTION, SCALE_DOWN, SURPLUS_VOTERS -> hasAutopilot;
-      case LOST_PROMOTION, DISPUTE, LONG_TAIL, LOST_TERM, PARTIAL_BATCH -> !hasAutopilot;
+      case LOST_PROMOTION, DISPUTE, LONG_TAIL, LOST_TERM, PARTIAL_BATCH, DAMAGE_BETWEEN_RESTARTS ->
+          !hasAutopilot;
       default -> true;
     };
   }
@@ -57,6 +59,7 @@ enum RareIncident {
       case DELETED_DIRECTORY -> mishaps.deleteWhileRunning();
       case MISPLACED_CLONE -> mishaps.misplaceClone();
       case DISPUTE -> mishaps.replaceDisputedData();
+      case DAMAGE_BETWEEN_RESTARTS -> mishaps.alterValueBetweenRestarts();
       case LOST_TERM -> mishaps.loseNewestTerm();
       case LARGE_EXPIRY -> extremes.expireManyKeys();
       case OVERDUE_TOUCH -> extremes.touchBehindMassExpiry();

@@ -13,10 +13,13 @@ import io.replistore.core.storage.StorageSnapshot;
 import io.replistore.core.storage.Table;
 import io.replistore.core.time.Ticker;
 import java.lang.reflect.Field;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** What the checkers need from inside a member, which has no code for tests. */
 final class StoreInternals {
@@ -56,6 +59,45 @@ final class StoreInternals {
     } catch (ReflectiveOperationException e) {
       throw new LinkageError(e.toString(), e);
     }
+  }
+
+  /** Runs {@code listener} for each entry that a later scan of {@code store} reads. */
+  static void onScannedEntry(ReplicatedStore store, Runnable listener) {
+    MvccStore data = state(store).store();
+    UnaryOperator<Object> iterators =
+        iterator ->
+            intercept(
+                StorageIterator.class,
+                iterator,
+                "next",
+                nothing -> {
+                  listener.run();
+                  return nothing;
+                });
+    UnaryOperator<Object> snapshots =
+        snapshot -> intercept(StorageSnapshot.class, snapshot, "scan", iterators);
+    try {
+      field(data, "storage")
+          .set(data, intercept(OrderedStorage.class, get(data, "storage"), "snapshot", snapshots));
+    } catch (ReflectiveOperationException e) {
+      throw new LinkageError(e.toString(), e);
+    }
+  }
+
+  /** A proxy of {@code target} that passes the results of one method through {@code after}. */
+  private static Object intercept(
+      Class<?> type, Object target, String name, UnaryOperator<Object> after) {
+    return Proxy.newProxyInstance(
+        type.getClassLoader(),
+        new Class<?>[] {type},
+        (proxy, method, arguments) -> {
+          try {
+            Object result = method.invoke(target, arguments);
+            return method.getName().equals(name) ? after.apply(result) : result;
+          } catch (InvocationTargetException e) {
+            throw e.getCause();
+          }
+        });
   }
 
   private static Object get(Object owner, String name) {

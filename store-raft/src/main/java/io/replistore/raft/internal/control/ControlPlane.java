@@ -191,7 +191,8 @@ public final class ControlPlane implements ControlLoop.Round {
             new ReadinessSources(
                 state, node, peers, context, reporter, autopilot, this::appliedElsewhere));
     health = new HealthView(context, prober, readiness, this::failure, watchdog::isStalled);
-    corruptionCheck = new CorruptionCheck(context, state, protection.standing(), loop);
+    corruptionCheck =
+        new CorruptionCheck(context, state, protection.standing(), base.disk().restartGap(), loop);
     context.leadership().addListener(this::onLeadership);
     context.members().addListener(this::onTable);
   }

@@ -4,10 +4,12 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.StorageException;
+import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.codec.StoreMeta;
 import io.replistore.core.duty.Duty;
 import io.replistore.core.duty.DutyKind;
+import io.replistore.core.duty.DutyStorage;
 import io.replistore.core.engine.state.LocalState;
 import io.replistore.core.health.DataCheck;
 import io.replistore.core.members.ClusterVersion.Feature;
@@ -45,7 +47,10 @@ import org.slf4j.LoggerFactory;
 public final class CorruptionCheck implements DataCheck, AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(CorruptionCheck.class);
 
-  /** Data is due this long after a start, because files may have changed in the meantime. */
+  /**
+   * Data is due this long after a start, because files may have changed in the meantime. Frequent
+   * restarts wait for their {@link RestartGap} instead.
+   */
   private static final Duration START_DELAY = Duration.ofSeconds(10);
 
   /** How often a member that remains due asks the same leader again. */
@@ -68,11 +73,25 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
   private final Standing standing;
   private final Executor loop;
   private final ScanPace pace;
+  private final RestartGap gap;
+
+  /** A member that starts empty has no files that could have changed, and begins no gap. */
+  private final boolean isRestart;
+
+  /** Whether the next scan is the one that the start has caused without waiting for a gap. */
+  private volatile boolean isScanAfterStart;
+
+  /**
+   * Whether earlier processes have left the duty overdue, and this one has no result yet. They may
+   * have ended before their checks, so this one neither waits nor throttles its scan.
+   */
+  private volatile boolean isHurried;
 
   /** The last result without a majority; null if there was none since this member was opened. */
   private volatile @Nullable Result dispute;
 
   // Only used by the control loop.
+  private boolean hasBegun;
   private boolean isVerified;
   private long dueNanos;
   private long copiedIndex;
@@ -89,7 +108,11 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
   private boolean isClosed;
 
   public CorruptionCheck(
-      MemberContext context, LocalState state, Standing standing, Executor loop) {
+      MemberContext context,
+      LocalState state,
+      Standing standing,
+      DutyStorage gapStorage,
+      Executor loop) {
     this.loop = loop;
     this.standing = standing;
     this.context = context;
@@ -98,12 +121,27 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
     this.state = state;
     this.interval = context.config().corruptionCheckInterval();
     this.leader = new CheckCoordinator(context, this, loop);
-    // The space of compacted versions cannot be freed before a scan has ended.
-    this.pace =
-        new ScanPace(ticker, () -> state.host().isDiskTight() && state.store().pinnedBytes() > 0);
+    this.pace = new ScanPace(ticker, () -> isHurried || holdsNeededSpace());
     this.duty = state.duties().get(DutyKind.CORRUPTION_CHECK);
     duty.setInterval(interval);
-    this.dueNanos = ticker.nanos() + atMostInterval(START_DELAY);
+    this.gap = new RestartGap(gapStorage, ticker, interval, state.threads().background());
+    this.isRestart = state.store().meta().appliedIndex() > 0;
+    boolean waitsForGap = mayWaitForGap() && gap.leftAtStart().compareTo(START_DELAY) > 0;
+    this.isScanAfterStart = isRestart && !waitsForGap;
+    this.dueNanos = ticker.nanos() + atMostInterval(waitsForGap ? gap.leftAtStart() : START_DELAY);
+    if (waitsForGap) {
+      gap.probe();
+    }
+  }
+
+  /** The space of compacted versions cannot be freed before a scan has ended. */
+  private boolean holdsNeededSpace() {
+    return state.host().isDiskTight() && state.store().pinnedBytes() > 0;
+  }
+
+  /** A dispute and a missing witness need a check, whatever it costs. */
+  private boolean mayWaitForGap() {
+    return isRestart && standing.isWitness() && !standing.isDisputed();
   }
 
   private long atMostInterval(Duration delay) {
@@ -126,6 +164,11 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
     LeaderTracker.View view = context.leadership().view();
     MemberId target = view.leader();
     reportDuty(target != null);
+    if (!hasBegun && duty.isOverdue()) {
+      isHurried = true;
+      dueNanos = ticker.nanos();
+    }
+    hasBegun = true;
     if (target != null && isEnabled() && shouldQuery(view.term())) {
       CompletableFuture<?> unused = send(target, new CheckCodec.Due());
     }
@@ -149,7 +192,9 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
       // Soon, because the cluster lacks a witness until then. Not at once: a check may stop a
       // damaged voter, so a member that has rejoined should first get its vote back.
       copiedIndex = standing.copiedIndex();
-      dueNanos = now + Math.min(dueNanos - now, atMostInterval(START_DELAY));
+      dueSoon(now);
+    } else if (!isVerified && gap.isUnwritable()) {
+      dueSoon(now);
     }
     if (now - dueNanos < 0
         || (term == requestedTerm && now - requestedNanos < atMostInterval(RETRY_DELAY))) {
@@ -158,6 +203,10 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
     requestedTerm = term;
     requestedNanos = now;
     return true;
+  }
+
+  private void dueSoon(long now) {
+    dueNanos = now + Math.min(dueNanos - now, atMostInterval(START_DELAY));
   }
 
   @Override
@@ -243,15 +292,34 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
       replaced = scan;
       started =
           new HashScan(
-              round, state.store(), ticker, state.threads().background(), pace, duty::onFailure);
+              round,
+              state.store(),
+              ticker,
+              state.threads().background(),
+              pace,
+              this::onScanFailure);
       scan = started;
     }
     cancel(replaced);
+    if (!round.suspects().isEmpty()) {
+      gap.clear();
+    } else if (isScanAfterStart) {
+      gap.onScanAfterStart();
+    }
+    isScanAfterStart = false;
     started.start();
     return started.progress();
   }
 
+  private void onScanFailure(Throwable failure) {
+    if (!(failure instanceof StoreClosedException)) {
+      gap.clear();
+    }
+    duty.onFailure(failure);
+  }
+
   private void onResult(Result result) {
+    isHurried = false;
     Verdict verdict = Verdict.of(result);
     OptionalLong hashedIndex = finishScan(result);
     if (verdict.kind() == Verdict.Kind.DISPUTED) {
@@ -330,7 +398,7 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
     // The mark makes a repair keep the data, even after a restart: a majority can be wrong.
     standing.setDisputed(isOutvoted);
     dueIn(interval.toNanos());
-    loop.execute(this::onVerified);
+    loop.execute(() -> onCompared(isOutvoted));
     if (isOutvoted) {
       state.fail(
           new CorruptionException(
@@ -352,7 +420,10 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
     }
   }
 
-  private void onVerified() {
+  private void onCompared(boolean isOutvoted) {
+    if (isRestart && !isVerified && !isOutvoted) {
+      gap.onVerifiedAfterStart();
+    }
     isVerified = true;
     duty.onSuccess();
   }

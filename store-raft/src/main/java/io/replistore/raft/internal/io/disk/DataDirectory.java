@@ -253,7 +253,12 @@ final class DataDirectory implements AutoCloseable {
   private void clearStaging() throws IOException {
     List<String> kept =
         new ArrayList<>(
-            List.of(SpaceReserve.NAME, SpaceMark.SHRUNK, DutyFile.NAME, DutyFile.OVERLAP));
+            List.of(
+                SpaceReserve.NAME,
+                SpaceMark.SHRUNK,
+                DutyFile.NAME,
+                DutyFile.OVERLAP,
+                DutyFile.CHECK));
     if (identity.version() != ClusterVersion.CURRENT) {
       kept.add(UpgradeFile.NAME);
     }

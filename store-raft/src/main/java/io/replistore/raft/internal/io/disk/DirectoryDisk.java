@@ -40,6 +40,7 @@ public final class DirectoryDisk implements MemberDisk {
   private final DirectoryFiles files;
   private final DutyFile duties;
   private final DutyFile overlap;
+  private final DutyFile restartGap;
   private volatile @Nullable RocksDbStorage state;
   private volatile @Nullable LogCheck log;
 
@@ -47,6 +48,7 @@ public final class DirectoryDisk implements MemberDisk {
     this.directory = directory;
     this.files = new DirectoryFiles(directory);
     this.overlap = new DutyFile(directory.stagingDirectory(), DutyFile.OVERLAP);
+    this.restartGap = new DutyFile(directory.stagingDirectory(), DutyFile.CHECK);
     this.duties = new DutyFile(directory.stagingDirectory());
     this.rocksDbMemoryBytes = rocksDbMemoryBytes;
   }
@@ -229,6 +231,7 @@ public final class DirectoryDisk implements MemberDisk {
   public void abandon() {
     duties.close();
     overlap.close();
+    restartGap.close();
     directory.abandon();
   }
 
@@ -380,6 +383,11 @@ public final class DirectoryDisk implements MemberDisk {
   }
 
   @Override
+  public DutyStorage restartGap() {
+    return restartGap;
+  }
+
+  @Override
   public UpgradeStorage upgrade() {
     return directory.upgrade();
   }
@@ -444,6 +452,7 @@ public final class DirectoryDisk implements MemberDisk {
   public void close() {
     duties.close();
     overlap.close();
+    restartGap.close();
     directory.close();
   }
 }

@@ -23,6 +23,9 @@ final class DutyFile implements DutyStorage {
   /** A second file of this kind, with the time that an empty instance has waited for its name. */
   static final String OVERLAP = "OVERLAP";
 
+  /** A third one, with the time from which a restart causes a corruption check again. */
+  static final String CHECK = "CHECK";
+
   private static final int BYTES = 2_048;
 
   private final Path directory;

@@ -104,6 +104,11 @@ public interface MemberDisk extends ClusterIdGuard.Storage, DataMarks, AutoClose
     return DutyStorage.NONE;
   }
 
+  /** Keeps when a restart may cause the next corruption check. */
+  default DutyStorage restartGap() {
+    return DutyStorage.NONE;
+  }
+
   default UpgradeStorage upgrade() {
     return UpgradeStorage.NONE;
   }

@@ -6,6 +6,7 @@ import io.replistore.api.StoreLimits;
 import io.replistore.api.cluster.Alarm;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.core.apply.LeaseListener;
+import io.replistore.core.duty.DutyStorage;
 import io.replistore.core.engine.state.LocalState;
 import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.members.MemberEntry;
@@ -62,7 +63,11 @@ class OverdueCheckTest {
     context.leadership.follow(B, 1);
     check =
         new CorruptionCheck(
-            context.with(o -> o.corruptionCheckInterval(interval)), state, standing, Runnable::run);
+            context.with(o -> o.corruptionCheckInterval(interval)),
+            state,
+            standing,
+            DutyStorage.NONE,
+            Runnable::run);
   }
 
   @AfterEach
