@@ -58,8 +58,9 @@ final class ClockWatch {
   private void checkAll() {
     isScheduled = false;
     clocks.removeIf(watched -> watched.listeners.isEmpty());
-    schedule(); // first, because the application's clock may throw
-    clocks.forEach(Watched::check);
+    schedule();
+    // Each in a task of its own, because the application's clock may throw.
+    clocks.forEach(watched -> host.post(watched::check));
   }
 
   private final class Watched {

@@ -262,7 +262,7 @@ public final class JobRunner implements HoldListener, RunListener {
       sleep = advance(partitions.now());
     } finally {
       events.report();
-      timer = scheduleStep(sleep);
+      scheduleStep(sleep);
     }
   }
 
@@ -270,19 +270,34 @@ public final class JobRunner implements HoldListener, RunListener {
    * A resting job leaves the wall clock to its host. Without threads there is no wake-up to save,
    * so it keeps its own steps, whose times a test can observe, and a manual clock omits them.
    */
-  private Subscription scheduleStep(Duration sleep) {
+  private void scheduleStep(Duration sleep) {
     Instant until = restsUntil;
     if (until != null && host.threads().isInline()) {
-      return host.poll(SLEEP_MAX, this::idleUntilNanos, this::step);
+      timer = host.poll(SLEEP_MAX, this::idleUntilNanos, this::step);
+      return;
     }
-    Optional<Subscription> watch = until == null ? Optional.empty() : reruns.watch(this::onChange);
-    if (until == null || watch.isEmpty()) {
-      return host.after(sleep, this::step);
+    // First, because beginning a rest calls the application's clock, which may throw.
+    timer = host.after(sleep, this::step);
+    if (until != null) {
+      restUntil(until.minus(SLEEP_MAX));
     }
-    Subscription rest = host.sleepUntil(clock, until.minus(SLEEP_MAX), this::onChange);
+  }
+
+  private void restUntil(Instant time) {
+    Subscription next = timer;
+    Subscription rest = host.sleepUntil(clock, time, this::onChange);
+    timer = both(next, rest);
+    Optional<Subscription> watch = reruns.watch(this::onChange);
+    if (watch.isPresent()) {
+      next.close();
+      timer = both(rest, watch.get());
+    }
+  }
+
+  private static Subscription both(Subscription first, Subscription second) {
     return () -> {
-      rest.close();
-      watch.get().close();
+      first.close();
+      second.close();
     };
   }
 

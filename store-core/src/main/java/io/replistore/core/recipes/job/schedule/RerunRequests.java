@@ -53,7 +53,10 @@ final class RerunRequests {
   void poll(List<PartitionSchedule> active) {
     isPolling =
         active.stream().anyMatch(partition -> !partition.record().failures().equals(Failures.NONE));
-    if (isPolling && !isReading && host.nanos() - pollNanos >= 0) {
+    if (!isPolling) {
+      emptyAtRevision =
+          -1; // The store may have a lower revision when this instance owns the job again.
+    } else if (!isReading && host.nanos() - pollNanos >= 0) {
       isReading = true;
       host.offload(this::read);
     }

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class ManyJobsTest {
   /** The number that the manual states. */
@@ -19,6 +20,7 @@ class ManyJobsTest {
   private static final Schedule AT_ONCE = Schedule.every(Duration.ofDays(1));
 
   @Test
+  @Timeout(120)
   void dueTogether_eachRunsUnderItsOwnNameAndClassLoader() throws InterruptedException {
     Map<String, ClassLoader> expected = new ConcurrentHashMap<>();
     Map<String, ClassLoader> seen = new ConcurrentHashMap<>();

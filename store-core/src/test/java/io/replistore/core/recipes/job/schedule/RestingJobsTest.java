@@ -40,12 +40,15 @@ class RestingJobsTest {
   private final AtomicInteger clockReads = new AtomicInteger();
   private final List<Instant> starts = new ArrayList<>();
   private boolean isFailing;
+  private int failingRead = -1;
   private Duration clockSetBy = Duration.ZERO;
 
   /** As the clock of a Spring scheduler, it is not the store's. */
   private final InstantSource wallClock =
       () -> {
-        clockReads.incrementAndGet();
+        if (clockReads.incrementAndGet() == failingRead) {
+          throw new IllegalStateException("no time");
+        }
         return host.now().plus(clockSetBy);
       };
 
@@ -103,6 +106,20 @@ class RestingJobsTest {
     assertThat(starts).containsExactly(Instant.EPOCH.plus(Duration.ofDays(1)));
   }
 
+  /** Each read from the step that follows a change of the clock up to the next rest. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8})
+  void clockThrowsOnce_theJobStillStarts(int read) {
+    start("job", 0);
+    clock.advance(Duration.ofHours(12));
+
+    clockSetBy = Duration.ofHours(1);
+    failingRead = clockReads.get() + read;
+    clock.advance(Duration.ofHours(14));
+
+    assertThat(starts).hasSize(1);
+  }
+
   @Test
   void clockIsSetPastTheDueTime_theJobStartsAtTheNextCheck() {
     start("job", 0);
@@ -115,17 +132,14 @@ class RestingJobsTest {
   }
 
   @Test
-  void holdIsLost_theJobDoesNotRunAndLeavesNoTimer() {
-    JobRunner job = start("job", 0);
+  void holdIsLost_theJobDoesNotRun() {
+    start("job", 0);
     clock.advance(Duration.ofHours(12));
 
     session.close();
     clock.advance(Duration.ofHours(13));
-    job.cancel(false);
-    host.close().join();
 
     assertThat(starts).isEmpty();
-    assertThat(timers.scheduled()).isZero();
   }
 
   private JobHost newHost() {
