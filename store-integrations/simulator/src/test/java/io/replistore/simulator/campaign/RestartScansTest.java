@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
@@ -109,7 +110,7 @@ class RestartScansTest {
     // A clock that stands still leaves only the duty's limit of 5 minutes, and crashes lose half.
     int livesMax = clock == WallClock.SAME_TIME_AT_EACH_START ? 35 : 7;
 
-    restartUntilFound(victim, FIRST_CHECK, livesMax, clock);
+    restartUntilFound(victim, cluster.members(), FIRST_CHECK, livesMax, clock);
   }
 
   /** A scan takes 1 s without pauses, and a member normally waits for 10 s before it asks. */
@@ -119,7 +120,16 @@ class RestartScansTest {
     SimulatedMember victim = damageAfterARestart();
     nanosPerEntry = Duration.ofMillis(3).toNanos();
 
-    restartUntilFound(victim, Duration.ofSeconds(8), 100, WallClock.EXACT);
+    restartUntilFound(victim, cluster.members(), Duration.ofSeconds(8), 100, WallClock.EXACT);
+  }
+
+  @Test
+  void damageWhileStopped_isFound_althoughOnlyThatMemberIsShortLived() {
+    open(SHORT_INTERVAL);
+    SimulatedMember victim = damageAfterARestart();
+    nanosPerEntry = Duration.ofMillis(3).toNanos();
+
+    restartUntilFound(victim, List.of(victim), Duration.ofSeconds(8), 150, WallClock.EXACT);
   }
 
   @ParameterizedTest
@@ -153,9 +163,13 @@ class RestartScansTest {
     return victim;
   }
 
-  /** Kills and restarts all members, so that none reaches its periodic check. */
+  /** Kills and restarts these members, so that they do not reach their periodic checks. */
   private void restartUntilFound(
-      SimulatedMember victim, Duration life, int livesMax, WallClock clock) {
+      SimulatedMember victim,
+      List<SimulatedMember> restarted,
+      Duration life,
+      int livesMax,
+      WallClock clock) {
     for (int lives = 1; lives <= livesMax; lives++) {
       Duration skew =
           switch (clock) {
@@ -164,7 +178,7 @@ class RestartScansTest {
             case JUMPS_BACK -> Duration.ofDays(-lives);
             case JUMPS_AHEAD -> Duration.ofDays(lives);
           };
-      for (SimulatedMember member : cluster.members()) {
+      for (SimulatedMember member : restarted) {
         member.kill();
         member.skewClock(skew);
         member.restart();

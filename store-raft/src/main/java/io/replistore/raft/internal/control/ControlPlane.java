@@ -192,7 +192,8 @@ public final class ControlPlane implements ControlLoop.Round {
                 state, node, peers, context, reporter, autopilot, this::appliedElsewhere));
     health = new HealthView(context, prober, readiness, this::failure, watchdog::isStalled);
     corruptionCheck =
-        new CorruptionCheck(context, state, protection.standing(), base.disk().restartGap(), loop);
+        new CorruptionCheck(
+            context, state, protection.standing(), base.disk().restartGap(), prober.known(), loop);
     context.leadership().addListener(this::onLeadership);
     context.members().addListener(this::onTable);
   }

@@ -35,7 +35,22 @@ public final class CheckCodec {
    */
   public record Round(
       long id, long index, long revision, long compactRevision, Set<MemberId> suspects)
-      implements Message {}
+      implements Message {
+    /**
+     * These bits of an urgent round's ID are all set. Releases up to 0.6.0 only compare IDs, and
+     * would reject a further field.
+     */
+    private static final long URGENT = -1L << Integer.SIZE;
+
+    public static long idOf(long random, boolean isUrgent) {
+      return isUrgent ? random | URGENT : random;
+    }
+
+    /** Whether the members scan without pauses. */
+    public boolean isUrgent() {
+      return (id & URGENT) == URGENT;
+    }
+  }
 
   /**
    * Reports the hashes of a finished round to a member.

@@ -100,7 +100,7 @@ final class CheckCoordinator {
 
   private Round newRound(Set<MemberId> suspects) {
     StoreMeta meta = local.meta();
-    long id = ThreadLocalRandom.current().nextLong();
+    long id = Round.idOf(ThreadLocalRandom.current().nextLong(), local.isOverdueElsewhere());
     return new Round(id, meta.appliedIndex(), meta.revision(), meta.compactRevision(), suspects);
   }
 

@@ -1,6 +1,7 @@
 package io.replistore.raft.internal.control.corruption;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.replistore.api.cluster.Alarm;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.StorageException;
@@ -18,6 +19,7 @@ import io.replistore.core.util.Futures;
 import io.replistore.raft.internal.common.context.LeaderTracker;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.Members;
+import io.replistore.raft.internal.common.peers.KnownPeers;
 import io.replistore.raft.internal.common.wire.CheckCodec;
 import io.replistore.raft.internal.common.wire.CheckCodec.Legacy;
 import io.replistore.raft.internal.common.wire.CheckCodec.Message;
@@ -74,6 +76,7 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
   private final Executor loop;
   private final ScanPace pace;
   private final RestartGap gap;
+  private final KnownPeers peers;
 
   /** A member that starts empty has no files that could have changed, and begins no gap. */
   private final boolean isRestart;
@@ -86,6 +89,8 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
    * have ended before their checks, so this one neither waits nor throttles its scan.
    */
   private volatile boolean isHurried;
+
+  private volatile boolean isRoundUrgent;
 
   /** The last result without a majority; null if there was none since this member was opened. */
   private volatile @Nullable Result dispute;
@@ -112,16 +117,18 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
       LocalState state,
       Standing standing,
       DutyStorage gapStorage,
+      KnownPeers peers,
       Executor loop) {
     this.loop = loop;
     this.standing = standing;
+    this.peers = peers;
     this.context = context;
     this.members = context.members();
     this.ticker = context.ticker();
     this.state = state;
     this.interval = context.config().corruptionCheckInterval();
     this.leader = new CheckCoordinator(context, this, loop);
-    this.pace = new ScanPace(ticker, () -> isHurried || holdsNeededSpace());
+    this.pace = new ScanPace(ticker, () -> isHurried || isRoundUrgent || holdsNeededSpace());
     this.duty = state.duties().get(DutyKind.CORRUPTION_CHECK);
     duty.setInterval(interval);
     this.gap = new RestartGap(gapStorage, ticker, interval, state.threads().background());
@@ -137,6 +144,17 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
   /** The space of compacted versions cannot be freed before a scan has ended. */
   private boolean holdsNeededSpace() {
     return state.host().isDiskTight() && state.store().pinnedBytes() > 0;
+  }
+
+  /**
+   * On the leader: whether the check is overdue for a follower only, whose processes may be too
+   * short-lived for the others' throttled scans. The gap between checks still limits the cost.
+   */
+  boolean isOverdueElsewhere() {
+    return !duty.isOverdue()
+        && members.others().stream()
+            .flatMap(id -> peers.get(id).report().stream())
+            .anyMatch(report -> report.alarms().contains(Alarm.DATA_UNVERIFIED));
   }
 
   /** A dispute and a missing witness need a check, whatever it costs. */
@@ -307,6 +325,7 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
       gap.onScanAfterStart();
     }
     isScanAfterStart = false;
+    isRoundUrgent = round.isUrgent();
     started.start();
     return started.progress();
   }
