@@ -37,7 +37,11 @@ public enum MemberState {
       Condition.LAGGING,
       "the member is replacing its data with a copy from the other members",
       REPLACING_DATA),
-  JOINING(false, Condition.LAGGING, "the cluster has not admitted the member yet", NOT_ADMITTED),
+  JOINING(
+      false,
+      Condition.LAGGING,
+      "the cluster has not admitted the member yet, or the member is still connecting to the leader",
+      NOT_ADMITTED),
   STALLED(
       false,
       Condition.STALLED,

@@ -12,13 +12,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits the threads that fill the block cache to two. glibc keeps an evicted block in the arena of
- * the thread that has read it, so each thread that fills the cache can add the cache's size to the
+ * Limits the threads that fill the block cache. glibc keeps an evicted block in the arena of the
+ * thread that has read it, so each thread that fills the cache can add the cache's size to the
  * resident memory.
  *
- * <p>The writer fills the cache with its own reads. All other threads only use the cache, and the
- * filler's thread repeats a sample of their reads. So the blocks that are read often are cached
- * even if nothing is written, above all those of the indexes and filters.
+ * <p>The thread that has committed last fills the cache with its own reads. That is the apply
+ * thread, or briefly the compactor, which only scans. Other threads only use the cache, and the
+ * filler's thread repeats a sample of their gets and seeks. So the blocks that those need often are
+ * cached even if nothing is written, above all the blocks of the indexes and filters.
  */
 final class CacheFiller {
   /** One in this many reads is repeated. */

@@ -204,7 +204,7 @@ public final class Authenticator implements AutoCloseable {
 
   private static StoreException notEnabledYet() {
     return new UnavailableException(
-        "the gateway serves no client until a quorum has enabled authentication");
+        "the gateway serves no client until a quorum confirms that authentication is enabled");
   }
 
   /** Whether the users are loaded. */

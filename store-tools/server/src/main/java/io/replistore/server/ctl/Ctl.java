@@ -103,7 +103,8 @@ public final class Ctl {
           failures.add("cannot connect to " + address);
         } else if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
           failures.add(
-              Timeouts.describe(address, arguments) + ", and may still carry out a change");
+              Timeouts.describe(address, arguments)
+                  + "; if the command was a change, it may still take effect");
           throw new CtlException(String.join("; ", failures) + "; " + Timeouts.REMEDY);
         } else {
           throw e;

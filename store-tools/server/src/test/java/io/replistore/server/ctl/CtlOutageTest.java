@@ -112,7 +112,7 @@ class CtlOutageTest {
       String timeout = address + " has not responded within 1 s";
 
       assertThat(errorOf("put", "key", "value"))
-          .contains(timeout, "may still carry out a change", "--command-timeout");
+          .contains(timeout, "may still take effect", "--command-timeout");
       assertThat(errorOf("problems", "--user=root:sesame"))
           .contains("cannot log in", timeout, "--command-timeout");
     }
