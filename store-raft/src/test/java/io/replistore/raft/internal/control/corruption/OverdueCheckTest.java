@@ -21,6 +21,7 @@ import io.replistore.raft.internal.common.wire.CheckCodec;
 import io.replistore.raft.internal.common.wire.CheckCodec.Legacy;
 import io.replistore.raft.internal.common.wire.CheckCodec.Result;
 import io.replistore.raft.internal.common.wire.CheckCodec.Round;
+import io.replistore.raft.internal.control.health.FakeHealth;
 import io.replistore.raft.internal.io.jraft.DataMarks;
 import java.time.Duration;
 import java.util.List;
@@ -67,6 +68,7 @@ class OverdueCheckTest {
             state,
             standing,
             DutyStorage.NONE,
+            FakeHealth.prober(context.get(), () -> 0).known(),
             Runnable::run);
   }
 
