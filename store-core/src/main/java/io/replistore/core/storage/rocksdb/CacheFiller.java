@@ -8,7 +8,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,11 +55,14 @@ final class CacheFiller {
     return Thread.currentThread().equals(writer);
   }
 
-  /** Reports a read that did not fill the cache. {@code key} is called only for a sample. */
-  void onRead(Table table, Supplier<byte[]> key) {
-    if (ThreadLocalRandom.current().nextInt(SAMPLE) == 0) {
-      boolean unused = sampled.offer(new Read(table, key.get()));
-    }
+  /** Draws whether a read that does not fill the cache is part of the sample. */
+  static boolean isSampled() {
+    return ThreadLocalRandom.current().nextInt(SAMPLE) == 0;
+  }
+
+  /** Has the filler's thread read {@code key}, unless that thread is far behind. */
+  void repeat(Table table, byte[] key) {
+    boolean unused = sampled.offer(new Read(table, key));
   }
 
   private void run(Consumer<Read> fill) {

@@ -24,7 +24,7 @@ final class RocksDbIterator implements StorageIterator {
   private final boolean descending;
 
   /** Whether the {@link CacheFiller} learns of the seeks. */
-  private final boolean isSampled;
+  private final boolean reportsSeeks;
 
   private final NativeHandles handles = new NativeHandles();
   private final RocksIterator iterator;
@@ -58,7 +58,7 @@ final class RocksDbIterator implements StorageIterator {
     this.to = to;
     this.descending = mode == Mode.DESCENDING;
     boolean isWriter = snapshot.filler().isWriter();
-    this.isSampled = mode != Mode.SCAN && !isWriter;
+    this.reportsSeeks = mode != Mode.SCAN && !isWriter;
     RocksDatabase database = snapshot.database();
     try {
       ReadOptions options = bounded(snapshot.readOptions(mode != Mode.SCAN && isWriter));
@@ -118,8 +118,8 @@ final class RocksDbIterator implements StorageIterator {
       iterator.seek(target);
     }
     arrive();
-    if (valid && isSampled) {
-      snapshot.filler().onRead(table, this::key);
+    if (valid && reportsSeeks && CacheFiller.isSampled()) {
+      snapshot.filler().repeat(table, key());
     }
   }
 

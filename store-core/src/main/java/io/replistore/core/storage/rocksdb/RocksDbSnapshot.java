@@ -40,9 +40,10 @@ final class RocksDbSnapshot implements StorageSnapshot {
       ColumnFamilyHandle family = database.family(table);
       boolean fills = filler.isWriter();
       ReadOptions readOptions = readOptions(fills);
-      if (table == Table.INDEX || table == Table.LEASES) {
-        // Lookups often miss. On a miss, `get` throws an exception inside the native code, which
-        // costs more than the lookup.
+      boolean isSampled = !fills && CacheFiller.isSampled();
+      // Lookups in these tables often miss. On a miss, `get` throws an exception inside the native
+      // code, which costs more than the lookup. A sample needs to know whether the block is cached.
+      if (table == Table.INDEX || table == Table.LEASES || isSampled) {
         Holder<byte[]> value = new Holder<>();
         if (!database.db().keyMayExist(family, readOptions, key, value)) {
           return null;
@@ -52,8 +53,8 @@ final class RocksDbSnapshot implements StorageSnapshot {
           return inMemory;
         }
       }
-      if (!fills) {
-        filler.onRead(table, () -> key);
+      if (isSampled) {
+        filler.repeat(table, key);
       }
       return database.db().get(family, readOptions, key);
     } catch (RocksDBException e) {
