@@ -7,7 +7,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,9 +27,9 @@ final class CacheFiller {
   /** Further samples are dropped, so that a reader never waits. */
   private static final int QUEUED_MAX = 16;
 
-  record Read(Table table, byte[] key) {}
+  private final BlockingQueue<Runnable> sampled = new ArrayBlockingQueue<>(QUEUED_MAX);
 
-  private final BlockingQueue<Read> sampled = new ArrayBlockingQueue<>(QUEUED_MAX);
+  private final BiConsumer<Table, byte[]> fill;
 
   /** Stays alive while idle, because a new thread might get another arena. */
   private final Thread thread;
@@ -37,8 +37,9 @@ final class CacheFiller {
   private volatile @Nullable Thread writer;
 
   /** {@code fill} repeats a read so that it fills the cache. */
-  CacheFiller(Consumer<Read> fill) {
-    this.thread = DaemonThreadFactory.named("replistore-block-cache").newThread(() -> run(fill));
+  CacheFiller(BiConsumer<Table, byte[]> fill) {
+    this.fill = fill;
+    this.thread = DaemonThreadFactory.named("replistore-block-cache").newThread(this::run);
   }
 
   void start() {
@@ -62,13 +63,13 @@ final class CacheFiller {
 
   /** Has the filler's thread read {@code key}, unless that thread is far behind. */
   void repeat(Table table, byte[] key) {
-    boolean unused = sampled.offer(new Read(table, key));
+    boolean unused = sampled.offer(() -> fill.accept(table, key));
   }
 
-  private void run(Consumer<Read> fill) {
+  private void run() {
     try {
       while (true) {
-        fill.accept(sampled.take());
+        sampled.take().run();
       }
     } catch (InterruptedException closed) {
       sampled.clear();

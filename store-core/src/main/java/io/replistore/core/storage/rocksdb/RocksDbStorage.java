@@ -100,13 +100,13 @@ public final class RocksDbStorage implements OrderedStorage {
     }
   }
 
-  private void fillCache(CacheFiller.Read read) {
+  private void fillCache(Table table, byte[] key) {
     RocksDatabase current = database;
     if (!current.uses().tryAcquire()) {
       return;
     }
     try {
-      current.db().get(current.family(read.table()), read.key(), new byte[0]);
+      current.db().get(current.family(table), key, new byte[0]);
     } catch (RocksDBException e) {
       log.debug("could not cache a block; its readers report the failure path={}", root, e);
     } finally {
