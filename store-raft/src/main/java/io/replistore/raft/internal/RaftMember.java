@@ -13,6 +13,7 @@ import io.replistore.raft.internal.io.MemberEnvironment;
 import io.replistore.raft.internal.io.jraft.MemberNode;
 import io.replistore.raft.internal.io.jraft.NodeProgress;
 import io.replistore.raft.internal.io.transport.inprocess.InProcessNetwork;
+import io.replistore.raft.internal.io.transport.tcp.TcpNetwork;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -75,7 +76,10 @@ public final class RaftMember {
     ReplicatedStore store =
         new RaftMember(config, real, SnapshotCounts::new, config.selfRepair(), recovery).store();
     try {
-      RequestWarmUp.runOnce();
+      // In a simulation, the first seed of a JVM would otherwise differ from the later ones.
+      if (real.network() instanceof TcpNetwork) {
+        RequestWarmUp.runOnce();
+      }
       return store;
     } catch (Error e) {
       store.close();
