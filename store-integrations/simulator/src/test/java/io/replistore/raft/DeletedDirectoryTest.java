@@ -56,16 +56,38 @@ class DeletedDirectoryTest {
     assertThat(new KeptData(member.dataDirectory()).list()).isNotEmpty();
   }
 
+  /**
+   * The leader that stops first hands over, and its successor can fail to write its vote before it
+   * misses any file. That member keeps its first failure, so only its log names the backup.
+   */
+  @Test
+  void allDirectoriesAreDeleted_eachSavesItsData_evenIfAWriteFailsFirst() throws IOException {
+    for (SimulatedMember member : cluster.members()) {
+      DurableFiles.deleteTree(member.dataDirectory());
+    }
+    simulation.sleep(DETECTION);
+
+    for (SimulatedMember member : cluster.members()) {
+      assertStoppedAndSaved(member, member.dataDirectory().toString());
+    }
+    assertNoEmptyClusterStarts();
+  }
+
   @Test
   void allDirectoriesAreDeleted_eachSavesItsData_andNoEmptyClusterStarts() throws IOException {
     for (SimulatedMember member : cluster.members()) {
+      simulation.network().isolate(member); // prevents the hand-over
       DurableFiles.deleteTree(member.dataDirectory());
     }
     simulation.sleep(DETECTION);
     for (SimulatedMember member : cluster.members()) {
       assertStoppedAndSaved(member);
     }
+    simulation.network().heal();
+    assertNoEmptyClusterStarts();
+  }
 
+  private void assertNoEmptyClusterStarts() {
     cluster.members().forEach(SimulatedMember::stop);
     cluster.members().forEach(SimulatedMember::restart);
     simulation.sleep(Duration.ofSeconds(20));
@@ -114,12 +136,19 @@ class DeletedDirectoryTest {
     }
   }
 
+  private Path backupOf(SimulatedMember member) {
+    return member.dataDirectory().resolve("kept/1-revision-" + revision + "/rescued.backup");
+  }
+
   private void assertStoppedAndSaved(SimulatedMember member) {
-    Path file = member.dataDirectory().resolve("kept/1-revision-" + revision + "/rescued.backup");
+    assertStoppedAndSaved(member, "revision " + revision, backupOf(member).toString());
+  }
+
+  private void assertStoppedAndSaved(SimulatedMember member, String... inFailure) {
     assertThatThrownBy(() -> member.call(() -> member.store().kv().put("later", "v")))
         .isInstanceOf(StorageException.class)
-        .hasMessageContainingAll("revision " + revision, file.toString());
+        .hasMessageContainingAll(inFailure);
     assertThat(member.call(() -> member.store().cluster().localHealth().healthy())).isFalse();
-    assertThat(Backup.open(file).header().revision().value()).isEqualTo(revision);
+    assertThat(Backup.open(backupOf(member)).header().revision().value()).isEqualTo(revision);
   }
 }
