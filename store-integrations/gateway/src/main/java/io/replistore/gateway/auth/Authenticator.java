@@ -299,7 +299,7 @@ public final class Authenticator implements AutoCloseable {
 
   private CompletableFuture<String> authenticate(String name, String password, Users now) {
     if (!now.isOn()) {
-      // A client that is told "not enabled" continues without its credentials.
+      // After the response "not enabled", a client continues without its credentials.
       throw awaitsRoot ? notEnabledYet() : EtcdStatus.AUTH_NOT_ENABLED.exception();
     }
     Optional<User> user = now.user(name);

@@ -54,8 +54,8 @@ final class RerunRequests {
     isPolling =
         active.stream().anyMatch(partition -> !partition.record().failures().equals(Failures.NONE));
     if (!isPolling) {
-      emptyAtRevision =
-          -1; // The store may have a lower revision when this instance owns the job again.
+      // The store may have a lower revision when this instance owns the job again.
+      emptyAtRevision = -1;
     } else if (!isReading && host.nanos() - pollNanos >= 0) {
       isReading = true;
       host.offload(this::read);
