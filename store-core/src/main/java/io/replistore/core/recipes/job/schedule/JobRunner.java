@@ -9,15 +9,12 @@ import io.replistore.core.recipes.job.ownership.HoldListener;
 import io.replistore.core.recipes.job.ownership.JobHost;
 import io.replistore.core.recipes.job.ownership.Ownership;
 import io.replistore.core.recipes.job.schedule.JobEvents.Count;
-import io.replistore.core.time.Nanos;
-import io.replistore.core.time.Upkeep;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -36,19 +33,9 @@ import org.jspecify.annotations.Nullable;
  *                                     +--> record the hand-over --> release the hold
  * </pre>
  *
- * <p>While anything is in progress, it takes a step every few seconds. Otherwise it rests until
- * shortly before its next due time.
- *
  * <p>The state belongs to the host's loop, to which the methods that are not private post.
  */
 public final class JobRunner implements HoldListener, RunListener {
-
-  /** The longest time between two steps, unless the job rests. */
-  private static final Duration SLEEP_MAX = JobHost.CLOCK_CHECK;
-
-  /** A rest ends one step before the due time, so a shorter one would save nothing. */
-  private static final Duration REST_MIN = SLEEP_MAX.multipliedBy(2);
-
   private static final Duration PAUSE = Duration.ofMillis(250);
   private static final Duration REPEAT_PAUSE = Duration.ofSeconds(5);
 
@@ -69,11 +56,11 @@ public final class JobRunner implements HoldListener, RunListener {
   private final JobEvents events;
   private final JobStatus status;
   private final RerunRequests reruns;
+  private final StepTimer timer;
 
   private final AtomicBoolean isStepPosted = new AtomicBoolean();
   private final CompletableFuture<Void> vacated = new CompletableFuture<>();
 
-  private Subscription timer = () -> {};
   private boolean isWithScheduler;
   private int openRuns;
 
@@ -87,9 +74,6 @@ public final class JobRunner implements HoldListener, RunListener {
 
   /** The next tick of this instance's own schedule, which it skips if it owns nothing. */
   private Instant ownTick;
-
-  /** Until when a step finds nothing to do; null if something is in progress. */
-  private volatile @Nullable Instant restsUntil;
 
   private volatile Instant nextHere;
   private volatile @Nullable Future<?> submitted;
@@ -108,6 +92,7 @@ public final class JobRunner implements HoldListener, RunListener {
     this.partitions = new PartitionSchedules(setup, cadence, clock, events, this::onChange);
     this.status = new JobStatus(setup, cadence, clock, partitions, events);
     this.reruns = new RerunRequests(host, setup.store(), partitions.keys(), this::onChange);
+    this.timer = new StepTimer(host, clock, reruns, this::step, this::onChange);
     this.nextHere = cadence.after(clock.instant());
     this.ownTick = nextHere;
   }
@@ -205,11 +190,7 @@ public final class JobRunner implements HoldListener, RunListener {
 
   @Override
   public void onHoldEnded() {
-    if (host.threads().isInline()) {
-      restsUntil = null; // It has kept its steps.
-    } else {
-      onChange();
-    }
+    timer.wake();
   }
 
   @Override
@@ -241,8 +222,7 @@ public final class JobRunner implements HoldListener, RunListener {
 
   private void step() {
     isStepPosted.set(false);
-    timer.close();
-    restsUntil = null;
+    timer.cancel();
     if (isCancelled) {
       if (openRuns == 0) {
         CompletableFuture<?> unused =
@@ -253,59 +233,17 @@ public final class JobRunner implements HoldListener, RunListener {
       } else if (!isWithScheduler) {
         // Asynchronous runs may overlap, and their executor may have discarded one.
         Duration wait = Duration.ofNanos(Math.max(0, overlapFromNanos - host.nanos()));
-        timer = host.after(wait, () -> vacated.complete(null));
+        timer.runInstead(wait, () -> vacated.complete(null));
       }
       return;
     }
-    Duration sleep = SLEEP_MAX;
+    Duration sleep = StepTimer.SLEEP_MAX;
     try {
       sleep = advance(partitions.now());
     } finally {
       events.report();
-      scheduleStep(sleep);
+      timer.schedule(sleep);
     }
-  }
-
-  /**
-   * A resting job leaves the wall clock to its host. Without threads there is no wake-up to save,
-   * so it keeps its own steps, whose times a test can observe, and a manual clock omits them.
-   */
-  private void scheduleStep(Duration sleep) {
-    Instant until = restsUntil;
-    if (until != null && host.threads().isInline()) {
-      timer = host.poll(SLEEP_MAX, this::idleUntilNanos, this::step);
-      return;
-    }
-    // First, because beginning a rest calls the application's clock, which may throw.
-    timer = host.after(sleep, this::step);
-    if (until != null) {
-      restUntil(until.minus(SLEEP_MAX));
-    }
-  }
-
-  private void restUntil(Instant time) {
-    Subscription next = timer;
-    Subscription rest = host.sleepUntil(clock, time, this::onChange);
-    timer = both(next, rest);
-    Optional<Subscription> watch = reruns.watch(this::onChange);
-    if (watch.isPresent()) {
-      next.close();
-      timer = both(rest, watch.get());
-    }
-  }
-
-  private static Subscription both(Subscription first, Subscription second) {
-    return () -> {
-      first.close();
-      second.close();
-    };
-  }
-
-  private long idleUntilNanos() {
-    Instant until = restsUntil;
-    return until == null || !reruns.isUpToDate()
-        ? Upkeep.BUSY
-        : Nanos.plus(host.nanos(), Nanos.of(Duration.between(clock.instant(), until)));
   }
 
   /** Does what is due, and returns the time until more may be. */
@@ -314,7 +252,7 @@ public final class JobRunner implements HoldListener, RunListener {
     List<Hold> holds = ownership.holds();
     List<PartitionSchedule> active = partitions.update(holds, isSettling);
     failing.review(active, !holds.isEmpty());
-    Instant wake = now.plus(active.size() < holds.size() ? PAUSE : SLEEP_MAX);
+    Instant wake = now.plus(active.size() < holds.size() ? PAUSE : StepTimer.SLEEP_MAX);
     if (holds.isEmpty() && !ownTick.isAfter(now) && !ownership.mayOwnSoon()) {
       events.add(Count.SKIPPED);
     }
@@ -347,8 +285,10 @@ public final class JobRunner implements HoldListener, RunListener {
     }
     events.logMissed();
     Instant next = Times.min(nextHere, ownTick);
-    if (next.isAfter(now.plus(REST_MIN)) && active.size() == holds.size() && isSettled(active)) {
-      restsUntil = next;
+    if (next.isAfter(now.plus(StepTimer.REST_MIN))
+        && active.size() == holds.size()
+        && isSettled(active)) {
+      timer.allowRestUntil(next);
     }
     return Duration.between(now, wake);
   }
