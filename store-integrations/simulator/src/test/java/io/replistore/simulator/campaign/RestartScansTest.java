@@ -84,6 +84,30 @@ class RestartScansTest {
     return scanned.get();
   }
 
+  @Test
+  void membersThatStartWithoutFiles_areFirstCheckedAfterTwoMinutes() {
+    open(Duration.ofHours(1));
+    simulation.sleep(Duration.ofSeconds(80));
+    assertThat(scanned).hasValue(0);
+
+    simulation.sleep(Duration.ofSeconds(40));
+
+    assertThat(scanned).hasValueGreaterThan(3 * KEYS);
+  }
+
+  /** The state was never flushed, so the member has only its log. */
+  @Test
+  void memberThatCrashesBeforeItsFirstCheck_isCheckedSoonAfterItsRestart() {
+    open(Duration.ofHours(1));
+    SimulatedMember member = cluster.leader();
+    member.kill();
+
+    member.restart();
+    simulation.sleep(FIRST_CHECK);
+
+    assertThat(scanned).hasValueGreaterThan(3 * KEYS);
+  }
+
   /** With 10 ms per entry, a scan takes longer than a process lives at the shorter pause. */
   @ParameterizedTest
   @CsvSource({"15, 0", "5, 10"})

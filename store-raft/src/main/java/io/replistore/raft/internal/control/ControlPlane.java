@@ -191,9 +191,16 @@ public final class ControlPlane implements ControlLoop.Round {
             new ReadinessSources(
                 state, node, peers, context, reporter, autopilot, this::appliedElsewhere));
     health = new HealthView(context, prober, readiness, this::failure, watchdog::isStalled);
+    boolean hasLog = base.disk().logBytes() > 0 || base.disk().newestSnapshotIndex() > 0;
     corruptionCheck =
         new CorruptionCheck(
-            context, state, protection.standing(), base.disk().restartGap(), prober.known(), loop);
+            context,
+            state,
+            protection.standing(),
+            base.disk().restartGap(),
+            hasLog,
+            prober.known(),
+            loop);
     context.leadership().addListener(this::onLeadership);
     context.members().addListener(this::onTable);
   }

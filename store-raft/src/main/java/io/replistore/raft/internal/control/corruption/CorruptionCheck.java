@@ -49,15 +49,6 @@ import org.slf4j.LoggerFactory;
 public final class CorruptionCheck implements DataCheck, AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(CorruptionCheck.class);
 
-  /**
-   * Data is due this long after a start, because files may have changed in the meantime. Frequent
-   * restarts wait for their {@link RestartGap} instead.
-   */
-  private static final Duration START_DELAY = Duration.ofSeconds(10);
-
-  /** How often a member that remains due asks the same leader again. */
-  private static final Duration RETRY_DELAY = Duration.ofMinutes(1);
-
   private static final Duration CALL_TIMEOUT = Duration.ofSeconds(5);
 
   private static final String REMEDY =
@@ -76,13 +67,8 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
   private final Executor loop;
   private final ScanPace pace;
   private final RestartGap gap;
+  private final CheckSchedule schedule;
   private final KnownPeers peers;
-
-  /** A member that starts empty has no files that could have changed, and begins no gap. */
-  private final boolean isRestart;
-
-  /** Whether the next scan is the one that the start has caused without waiting for a gap. */
-  private volatile boolean isScanAfterStart;
 
   /**
    * Whether earlier processes have left the duty overdue, and this one has no result yet. They may
@@ -95,13 +81,8 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
   /** The last result without a majority; null if there was none since this member was opened. */
   private volatile @Nullable Result dispute;
 
-  // Only used by the control loop.
+  /** Only used by the control loop. */
   private boolean hasBegun;
-  private boolean isVerified;
-  private long dueNanos;
-  private long copiedIndex;
-  private long requestedTerm;
-  private long requestedNanos;
 
   @GuardedBy("this")
   private @Nullable HashScan scan;
@@ -112,11 +93,13 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
   @GuardedBy("this")
   private boolean isClosed;
 
+  /** {@code hasLog} tells whether the member has found a log or a snapshot on its disk. */
   public CorruptionCheck(
       MemberContext context,
       LocalState state,
       Standing standing,
       DutyStorage gapStorage,
+      boolean hasLog,
       KnownPeers peers,
       Executor loop) {
     this.loop = loop;
@@ -132,13 +115,8 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
     this.duty = state.duties().get(DutyKind.CORRUPTION_CHECK);
     duty.setInterval(interval);
     this.gap = new RestartGap(gapStorage, ticker, interval, state.threads().background());
-    this.isRestart = state.store().meta().appliedIndex() > 0;
-    boolean waitsForGap = mayWaitForGap() && gap.leftAtStart().compareTo(START_DELAY) > 0;
-    this.isScanAfterStart = isRestart && !waitsForGap;
-    this.dueNanos = ticker.nanos() + atMostInterval(waitsForGap ? gap.leftAtStart() : START_DELAY);
-    if (waitsForGap) {
-      gap.probe();
-    }
+    boolean isRestart = state.store().meta().appliedIndex() > 0;
+    this.schedule = new CheckSchedule(ticker, interval, standing, gap, isRestart, hasLog);
   }
 
   /** The space of compacted versions cannot be freed before a scan has ended. */
@@ -155,15 +133,6 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
         && members.others().stream()
             .flatMap(id -> peers.get(id).report().stream())
             .anyMatch(report -> report.alarms().contains(Alarm.DATA_UNVERIFIED));
-  }
-
-  /** A dispute and a missing witness need a check, whatever it costs. */
-  private boolean mayWaitForGap() {
-    return isRestart && standing.isWitness() && !standing.isDisputed();
-  }
-
-  private long atMostInterval(Duration delay) {
-    return Math.min(delay.toNanos(), interval.toNanos());
   }
 
   private boolean isEnabled() {
@@ -184,10 +153,10 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
     reportDuty(target != null);
     if (!hasBegun && duty.isOverdue()) {
       isHurried = true;
-      dueNanos = ticker.nanos();
+      schedule.dueIn(Duration.ZERO);
     }
     hasBegun = true;
-    if (target != null && isEnabled() && shouldQuery(view.term())) {
+    if (target != null && isEnabled() && schedule.shouldQuery(view.term())) {
       CompletableFuture<?> unused = send(target, new CheckCodec.Due());
     }
     leader.startIfRequested();
@@ -197,34 +166,11 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
     if (!hasLeader || !context.lifecycle().isActive() || members.table().isEmpty()) {
       // Only a pause, or frequent restarts and failovers would hide that no check finishes.
       duty.onPaused();
-    } else if (!isEnabled() || isDisputed() || (isVerified && ticker.nanos() - dueNanos < 0)) {
+    } else if (!isEnabled() || isDisputed() || schedule.isUpToDate()) {
       duty.onIdle(); // A dispute has its own alarm.
     } else {
       duty.onDue();
     }
-  }
-
-  private boolean shouldQuery(long term) {
-    long now = ticker.nanos();
-    if (copiedIndex != standing.copiedIndex()) {
-      // Soon, because the cluster lacks a witness until then. Not at once: a check may stop a
-      // damaged voter, so a member that has rejoined should first get its vote back.
-      copiedIndex = standing.copiedIndex();
-      dueSoon(now);
-    } else if (!isVerified && gap.isUnwritable()) {
-      dueSoon(now);
-    }
-    if (now - dueNanos < 0
-        || (term == requestedTerm && now - requestedNanos < atMostInterval(RETRY_DELAY))) {
-      return false;
-    }
-    requestedTerm = term;
-    requestedNanos = now;
-    return true;
-  }
-
-  private void dueSoon(long now) {
-    dueNanos = now + Math.min(dueNanos - now, atMostInterval(START_DELAY));
   }
 
   @Override
@@ -319,12 +265,7 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
       scan = started;
     }
     cancel(replaced);
-    if (!round.suspects().isEmpty()) {
-      gap.clear();
-    } else if (isScanAfterStart) {
-      gap.onScanAfterStart();
-    }
-    isScanAfterStart = false;
+    schedule.onScan(!round.suspects().isEmpty());
     isRoundUrgent = round.isUrgent();
     started.start();
     return started.progress();
@@ -392,7 +333,7 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
           copies(result));
     }
     standing.setDisputed(true);
-    dueIn(atMostInterval(RETRY_DELAY));
+    dueIn(CheckSchedule.RETRY_DELAY);
   }
 
   private static Set<MemberId> copies(Result result) {
@@ -416,7 +357,7 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
     }
     // The mark makes a repair keep the data, even after a restart: a majority can be wrong.
     standing.setDisputed(isOutvoted);
-    dueIn(interval.toNanos());
+    dueIn(interval);
     loop.execute(() -> onCompared(isOutvoted));
     if (isOutvoted) {
       state.fail(
@@ -440,15 +381,12 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
   }
 
   private void onCompared(boolean isOutvoted) {
-    if (isRestart && !isVerified && !isOutvoted) {
-      gap.onVerifiedAfterStart();
-    }
-    isVerified = true;
+    schedule.onCompared(isOutvoted);
     duty.onSuccess();
   }
 
-  private void dueIn(long nanos) {
-    loop.execute(() -> dueNanos = ticker.nanos() + nanos);
+  private void dueIn(Duration delay) {
+    loop.execute(() -> schedule.dueIn(delay));
   }
 
   /** The hashes, each with the members that have it. */
@@ -507,7 +445,7 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
   /** A recent round whose result this member has not received. */
   synchronized Optional<Round> unfinished() {
     return Optional.ofNullable(scan)
-        .filter(last -> ticker.nanos() - polledNanos < RETRY_DELAY.toNanos())
+        .filter(last -> ticker.nanos() - polledNanos < CheckSchedule.RETRY_DELAY.toNanos())
         .filter(last -> last.progress().stage() != Stage.UNABLE)
         .map(HashScan::round);
   }

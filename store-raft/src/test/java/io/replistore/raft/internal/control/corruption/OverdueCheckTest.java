@@ -68,6 +68,7 @@ class OverdueCheckTest {
             state,
             standing,
             DutyStorage.NONE,
+            /* hasLog= */ true,
             FakeHealth.prober(context.get(), () -> 0).known(),
             Runnable::run);
   }
