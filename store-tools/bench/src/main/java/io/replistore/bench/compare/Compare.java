@@ -32,8 +32,8 @@ import java.util.stream.Collectors;
  * for all tables if it has no prefix; {@code rows=}, such as {@code GET:1,PUT:3x21}; {@code
  * load=100000} (16000 if cold), the milliseconds of load that warm up each system, earlier tables
  * included; then {@code settle=1} and {@code turns=9}, both in turns, with {@code time=1000} for
- * each run; {@code AGED_DEPLOYMENT.keys=100000}, for each prefix; {@code FIRST_MINUTE.time=60000}.
- * etcd cannot be aged.
+ * each run; {@code AGED_DEPLOYMENT.keys=100000}, for each prefix; {@code FIRST_MINUTE.time=60000}
+ * and {@code FIRST_MINUTE.restarts=0}. etcd cannot be aged.
  *
  * <p>{@code LOW_RATE} and {@code ROLLING_RESTART} take {@code systems=} in the same way, except
  * {@code CLIENT}, and with their prefix {@code turns=9}. Their ratios compare the first system with
@@ -90,7 +90,9 @@ public final class Compare {
   private void run(String word) throws Exception {
     if (word.equals(FirstMinuteTable.NAME)) {
       comparison.select(List.of());
-      save(word, FirstMinuteTable.measure(deployments, systems(word), own(word, "time", 60_000)));
+      long millis = own(word, "time", 60_000);
+      long restarts = own(word, "restarts", 0);
+      save(word, FirstMinuteTable.measure(deployments, systems(word), millis, restarts));
     } else if (Arrays.stream(Scenario.values()).map(Scenario::name).anyMatch(word::equals)) {
       deploy(Scenario.valueOf(word));
     } else {

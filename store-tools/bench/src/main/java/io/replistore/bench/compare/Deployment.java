@@ -9,9 +9,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
 
 /** Three {@link Instance}s of an application, and the three servers that they need, if any. */
 final class Deployment implements AutoCloseable {
@@ -67,6 +69,7 @@ final class Deployment implements AutoCloseable {
   private Scenario scenario;
   private Servers servers =
       new Servers(List.of("", "", ""), List.of(), () -> Instance.leader(instances), () -> {});
+  private @Nullable Place openedAt;
   private long loadMillis;
 
   private record Servers(
@@ -102,6 +105,21 @@ final class Deployment implements AutoCloseable {
     Place direct = hasTls ? plain.withTls() : plain;
     Place place = scenario == Scenario.DELAYED_DEPLOYMENT ? direct.behind(link) : direct;
     servers = serversAt(place);
+    openAt(place);
+  }
+
+  /** Replaces all JVMs of the application. Embedded members keep their data. */
+  void restart() throws Exception {
+    runOnAll(Command.CLOSE, i -> "");
+    for (int i = 0; i < SIZE; i++) {
+      instances.get(i).kill();
+      instances.set(i, Instance.start(kind));
+    }
+    openAt(Objects.requireNonNull(openedAt));
+  }
+
+  private void openAt(Place place) throws Exception {
+    openedAt = place;
     runOnAll(Command.OPEN, i -> new Instance.Location(kind, place, i, servers.addresses.get(i)));
     for (ChildProcess instance : instances) {
       Command.LOAD.query(instance, place); // one at a time, so only the first writes

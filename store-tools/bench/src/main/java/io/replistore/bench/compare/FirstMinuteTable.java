@@ -22,14 +22,23 @@ final class FirstMinuteTable {
 
   private FirstMinuteTable() {}
 
-  /** Starts and measures one system after the other, and returns the table in Markdown. */
-  static String measure(Deployments deployments, List<Kind> kinds, long millis) throws Exception {
+  /**
+   * Starts and measures one system after the other, and returns the table in Markdown.
+   *
+   * @param restarts how often the application restarts between loading the data and the measurement
+   */
+  static String measure(Deployments deployments, List<Kind> kinds, long millis, long restarts)
+      throws Exception {
     deployments.stopAll();
     StringBuilder text = new StringBuilder("| latency, p50 / p99, ms");
     List<String[]> columns = new ArrayList<>();
     for (Kind kind : kinds) {
       text.append(" | ").append(kind.title);
-      ChildProcess follower = deployments.prepare(kind, Scenario.COLD_DEPLOYMENT).follower();
+      Deployment deployment = deployments.prepare(kind, Scenario.COLD_DEPLOYMENT);
+      for (int i = 0; i < restarts; i++) {
+        deployment.restart();
+      }
+      ChildProcess follower = deployment.follower();
       columns.add(Instance.Command.FIRST_MINUTE.query(follower, millis).split(",", -1));
     }
     text.append(" |\n|---|").append("--:|".repeat(kinds.size())).append('\n');
