@@ -33,8 +33,8 @@ import java.util.Optional;
  * compact=100000
  * bytes=51200000
  * created=2026-12-21T13:10:52.120Z
- * release=0.5.0
- * checksum=5a1c90de
+ * release=0.7.0
+ * checksum=0363be2a
  * </pre>
  *
  * <p>An incremental backup also has a line such as {@code after=119000}.
