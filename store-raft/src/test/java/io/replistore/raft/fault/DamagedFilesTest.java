@@ -43,8 +43,8 @@ class DamagedFilesTest {
   private TestCluster cluster;
 
   /**
-   * Opens a cluster without corruption checks. The first check, 10 s after the start, would race
-   * with the operation under test to find the damage.
+   * Opens a cluster without corruption checks. A check would race with the operation under test to
+   * find the damage.
    */
   private void open(int snapshotEntries) {
     cluster =

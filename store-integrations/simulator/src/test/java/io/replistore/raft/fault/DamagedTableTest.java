@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 @NeedsProcesses
 class DamagedTableTest {
   private static final int SNAPSHOT_ENTRIES = 30;
+  private static final Duration FIRST_CHECK = Duration.ofMinutes(2);
   private static final Bytes KEY = Bytes.utf8("/damaged");
   private static final byte[] VALUE = Damage.incompressible(3_000);
 
@@ -68,6 +69,8 @@ class DamagedTableTest {
   void noRequestReadsIt_theCheckFindsIt_andTheLeaderRepairsItself() {
     damageTheLeader();
 
+    Simulation.current().sleep(FIRST_CHECK);
+
     assertRepaired();
   }
 
@@ -88,6 +91,7 @@ class DamagedTableTest {
   void checkFindsItWhileAVoterIsEmpty_noWriteIsAccepted_andNoDataIsGivenUp() {
     emptyTheThird();
     damageTheLeader();
+    Simulation.current().sleep(FIRST_CHECK);
     await().until(() -> damaged.store().status().alarms().contains(Alarm.CORRUPT));
 
     third.restart();

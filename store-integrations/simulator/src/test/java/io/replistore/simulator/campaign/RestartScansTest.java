@@ -27,7 +27,7 @@ class RestartScansTest {
   private static final int KEYS = 100;
   private static final Duration SHORT_INTERVAL = Duration.ofMinutes(2);
 
-  /** Enough for the check after a start, if scans take no time. */
+  /** Enough for the check after a restart, if scans take no time. */
   private static final Duration FIRST_CHECK = Duration.ofSeconds(20);
 
   private final AtomicLong scanned = new AtomicLong();
@@ -48,7 +48,13 @@ class RestartScansTest {
     UNUSABLE
   }
 
+  /** Opens a new cluster, and waits until it has had its first check. */
   private void open(Duration interval) {
+    openUnchecked(interval);
+    simulation.sleep(Duration.ofMinutes(2).plus(FIRST_CHECK));
+  }
+
+  private void openUnchecked(Duration interval) {
     simulation = Simulation.current();
     cluster =
         simulation.cluster(
@@ -59,7 +65,6 @@ class RestartScansTest {
     for (int i = 0; i < KEYS; i++) {
       leader.store().kv().put("/" + i, "1000");
     }
-    simulation.sleep(FIRST_CHECK);
   }
 
   private void onEntry() {
@@ -86,8 +91,8 @@ class RestartScansTest {
 
   @Test
   void membersThatStartWithoutFiles_areFirstCheckedAfterTwoMinutes() {
-    open(Duration.ofHours(1));
-    simulation.sleep(Duration.ofSeconds(80));
+    openUnchecked(Duration.ofHours(1));
+    simulation.sleep(Duration.ofSeconds(100));
     assertThat(scanned).hasValue(0);
 
     simulation.sleep(Duration.ofSeconds(40));
@@ -98,7 +103,7 @@ class RestartScansTest {
   /** The state was never flushed, so the member has only its log. */
   @Test
   void memberThatCrashesBeforeItsFirstCheck_isCheckedSoonAfterItsRestart() {
-    open(Duration.ofHours(1));
+    openUnchecked(Duration.ofHours(1));
     SimulatedMember member = cluster.leader();
     member.kill();
 

@@ -191,14 +191,17 @@ public final class ControlPlane implements ControlLoop.Round {
             new ReadinessSources(
                 state, node, peers, context, reporter, autopilot, this::appliedElsewhere));
     health = new HealthView(context, prober, readiness, this::failure, watchdog::isStalled);
-    boolean hasLog = base.disk().logBytes() > 0 || base.disk().newestSnapshotIndex() > 0;
+    boolean mayLoadFiles =
+        base.disk().logBytes() > 0
+            || base.disk().newestSnapshotIndex() > 0
+            || context.config().restoreFrom().isPresent();
     corruptionCheck =
         new CorruptionCheck(
             context,
             state,
             protection.standing(),
             base.disk().restartGap(),
-            hasLog,
+            mayLoadFiles,
             prober.known(),
             loop);
     context.leadership().addListener(this::onLeadership);

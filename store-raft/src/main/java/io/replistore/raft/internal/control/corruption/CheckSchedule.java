@@ -40,14 +40,14 @@ final class CheckSchedule {
   private long requestedTerm;
   private long requestedNanos;
 
-  /** {@code hasLog} tells whether the member has found a log or a snapshot on its disk. */
+  /** {@code mayLoadFiles} if the member has a log or a snapshot, or may restore a backup. */
   CheckSchedule(
       Ticker ticker,
       Duration interval,
       Standing standing,
       RestartGap gap,
       boolean isRestart,
-      boolean hasLog) {
+      boolean mayLoadFiles) {
     this.ticker = ticker;
     this.interval = interval;
     this.standing = standing;
@@ -59,7 +59,7 @@ final class CheckSchedule {
       dueIn(gap.leftAtStart());
       gap.probe();
     } else {
-      dueIn(isRestart || hasLog ? START_DELAY : EMPTY_START_DELAY);
+      dueIn(isRestart || mayLoadFiles ? START_DELAY : EMPTY_START_DELAY);
     }
   }
 

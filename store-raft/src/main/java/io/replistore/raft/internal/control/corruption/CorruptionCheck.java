@@ -93,13 +93,13 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
   @GuardedBy("this")
   private boolean isClosed;
 
-  /** {@code hasLog} tells whether the member has found a log or a snapshot on its disk. */
+  /** {@code mayLoadFiles} if the member has a log or a snapshot, or may restore a backup. */
   public CorruptionCheck(
       MemberContext context,
       LocalState state,
       Standing standing,
       DutyStorage gapStorage,
-      boolean hasLog,
+      boolean mayLoadFiles,
       KnownPeers peers,
       Executor loop) {
     this.loop = loop;
@@ -116,7 +116,7 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
     duty.setInterval(interval);
     this.gap = new RestartGap(gapStorage, ticker, interval, state.threads().background());
     boolean isRestart = state.store().meta().appliedIndex() > 0;
-    this.schedule = new CheckSchedule(ticker, interval, standing, gap, isRestart, hasLog);
+    this.schedule = new CheckSchedule(ticker, interval, standing, gap, isRestart, mayLoadFiles);
   }
 
   /** The space of compacted versions cannot be freed before a scan has ended. */

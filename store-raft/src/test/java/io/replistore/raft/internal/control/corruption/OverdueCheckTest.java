@@ -68,7 +68,7 @@ class OverdueCheckTest {
             state,
             standing,
             DutyStorage.NONE,
-            /* hasLog= */ true,
+            /* mayLoadFiles= */ true,
             FakeHealth.prober(context.get(), () -> 0).known(),
             Runnable::run);
   }
