@@ -120,7 +120,7 @@ spec:
           resources:
             requests:
               cpu: 500m
-              memory: 768Mi
+              memory: 768Mi # about 600 MiB under load; a Spring application needs 1Gi
             limits:
               memory: 768Mi # no CPU limit: a throttled leader misses heartbeats and is deposed
           startupProbe: # the member may have to replay a long log

@@ -81,7 +81,7 @@ spec:
           resources:
             requests:
               cpu: 500m
-              memory: 768Mi
+              memory: 768Mi # as for a voter, because a learner stores all data too
             limits:
               memory: 768Mi
           startupProbe:
