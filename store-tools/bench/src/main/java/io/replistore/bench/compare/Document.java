@@ -57,7 +57,6 @@ final class Document {
     }
     for (String table :
         List.of(
-            FirstMinuteTable.NAME,
             FootprintTable.NAME,
             OpenLoopTable.NAME,
             RemoteStoreTable.NAME,
