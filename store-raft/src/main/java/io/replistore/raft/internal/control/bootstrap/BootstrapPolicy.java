@@ -230,6 +230,12 @@ public final class BootstrapPolicy {
               + waiting
               + " if its data is lost");
     }
+    if (now.seed() == Seed.RESTORED) {
+      return Optional.of(
+          "this member was restored from a backup and is waiting for "
+              + missing
+              + ": restore the same backup there, and start them");
+    }
     return Optional.of(
         "this member has no data and is waiting for "
             + missing

@@ -10,6 +10,7 @@ import io.replistore.raft.internal.control.bootstrap.BootstrapPolicy.Seed;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.aggregator.ArgumentsAccessor;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -99,5 +100,16 @@ class BootstrapPolicyTest {
             row.getString(6).equals("request"));
 
     assertThat(BootstrapPolicy.decide(observation).action()).isEqualTo(row.get(7, Action.class));
+  }
+
+  @Test
+  void restoredMember_whileAnotherIsDown_asksForTheSameBackupInsteadOfAnEmptyDirectory() {
+    Peers peers = new Peers(peers("founder", "READY UNREACHABLE"), Map.of(), Map.of(), false);
+    Observation observation =
+        new Observation(Rule.ALL, Seed.RESTORED, peers, Duration.ofSeconds(10), LISTENING, false);
+
+    assertThat(BootstrapPolicy.decide(observation).reason())
+        .contains("restore the same backup")
+        .doesNotContain("has no data", "empty director");
   }
 }
