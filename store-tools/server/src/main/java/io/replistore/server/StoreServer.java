@@ -44,7 +44,12 @@ final class StoreServer implements AutoCloseable {
     try {
       EtcdData.prevent(config.dataDirectory());
       EtcdGateway gateway = EtcdGateway.open(store, gatewayConfig);
-      log.info("serving client requests name={} urls={}", member.name(), gateway.clientUrls());
+      log.info(
+          "serving client requests name={} urls={} version={}",
+          member.name(),
+          gateway.clientUrls(),
+          Objects.requireNonNullElse(
+              StoreServer.class.getPackage().getImplementationVersion(), "unreleased"));
       return new StoreServer(store, gateway, gatewayConfig.tls().isPresent());
     } catch (RuntimeException | Error e) {
       store.close();

@@ -55,6 +55,7 @@ class ProgramIT {
           .isEqualTo(new Result(0, "OK\n"));
       assertThat(run(program(etcd, "ctl", endpoints, "get", "k")))
           .isEqualTo(new Result(0, "k\ntwo  words, * and $HOME\n"));
+      assertThat(server.output()).containsPattern("serving client requests .* version=\\d+\\.\\d+");
       assertThat(server.stop()).isZero();
     }
   }
