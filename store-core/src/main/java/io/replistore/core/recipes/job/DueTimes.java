@@ -3,9 +3,12 @@ package io.replistore.core.recipes.job;
 import io.replistore.api.admin.JobSummary;
 import io.replistore.api.admin.JobSummary.Outcome;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * Equally spaced due times of failed runs, whatever their partition and instance.
@@ -15,17 +18,28 @@ import java.util.stream.LongStream;
  */
 record DueTimes(long first, long step, long last, Outcome outcome) {
   /** Of those that start together, the longest comes first. */
-  static final Comparator<DueTimes> ORDER =
+  private static final Comparator<DueTimes> ORDER =
       Comparator.comparingLong(DueTimes::first)
           .thenComparing(DueTimes::outcome)
           .thenComparingLong(times -> -times.last());
+
+  /** The same due times as few series, oldest first. */
+  static List<DueTimes> joined(Stream<DueTimes> spans) {
+    List<DueTimes> joined = new ArrayList<>();
+    for (DueTimes span : spans.distinct().sorted(ORDER).toList()) {
+      int last = joined.size() - 1;
+      Optional<DueTimes> both = last < 0 ? Optional.empty() : joined.get(last).with(span);
+      both.ifPresentOrElse(longer -> joined.set(last, longer), () -> joined.add(span));
+    }
+    return joined;
+  }
 
   LongStream dueTimes() {
     return LongStream.iterate(first, due -> due <= last, due -> due + step);
   }
 
   /** Both as one series, if {@code later} overlaps or continues this one. */
-  Optional<DueTimes> with(DueTimes later) {
+  private Optional<DueTimes> with(DueTimes later) {
     long common = first < last ? step : later.first < later.last ? later.step : later.first - first;
     boolean continues =
         common > 0

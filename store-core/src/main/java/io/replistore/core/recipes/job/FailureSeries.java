@@ -19,11 +19,27 @@ import java.util.Optional;
  *
  * @param first the earliest due time, in epoch milliseconds
  * @param step the milliseconds between due times; positive
- * @param latest the others share its outcome and instance
+ * @param latest the others share its outcome, and its instance unless series were {@link #joined}
  */
 record FailureSeries(long first, long step, LastRun latest) {
   static FailureSeries of(LastRun run) {
     return new FailureSeries(run.due().toEpochMilli(), 1, run);
+  }
+
+  /** Joins those that overlap or continue each other, whatever their instances. */
+  static List<FailureSeries> joined(List<FailureSeries> all) {
+    return DueTimes.joined(all.stream().flatMap(one -> one.within(one.first, one.last()).stream()))
+        .stream()
+        .map(span -> new FailureSeries(span.first(), span.step(), latestOf(span, all)))
+        .toList();
+  }
+
+  private static LastRun latestOf(DueTimes span, List<FailureSeries> all) {
+    return all.stream()
+        .filter(one -> one.last() == span.last() && one.latest.outcome() == span.outcome())
+        .findFirst()
+        .orElseThrow()
+        .latest;
   }
 
   long last() {

@@ -26,6 +26,11 @@ public record Failures(List<FailureSeries> series, long rerun, boolean isRerunni
   static final int SERIES_MAX = 8;
 
   public Failures {
+    if (series.size() > SERIES_MAX) {
+      // What the views show as one series must take one place, or runs would vanish from a short
+      // list.
+      series = FailureSeries.joined(series);
+    }
     series =
         series.stream()
             .sorted(Comparator.comparingLong(FailureSeries::last))

@@ -139,18 +139,12 @@ public record StoredJob(
 
   /** The open failures from {@code from} through {@code to}, oldest first. */
   List<JobSummary.FailedRuns> failures(long from, long to) {
-    List<DueTimes> merged = new ArrayList<>();
-    for (DueTimes span : spans(from, to).sorted(DueTimes.ORDER).toList()) {
-      int last = merged.size() - 1;
-      Optional<DueTimes> both = last < 0 ? Optional.empty() : merged.get(last).with(span);
-      both.ifPresentOrElse(longer -> merged.set(last, longer), () -> merged.add(span));
-    }
-    return merged.stream().map(DueTimes::summary).toList();
+    return DueTimes.joined(spans(from, to)).stream().map(DueTimes::summary).toList();
   }
 
   /** The failures of {@code all} that this job's dismissals leave, as those of one partition. */
   public Failures openFailures(List<JobRecord> all, int crashes) {
-    // Partitions usually fail together, and equal series would displace the others.
+    // Partitions usually fail together.
     Map<List<Long>, FailureSeries> series = new LinkedHashMap<>();
     all.stream()
         .flatMap(record -> record.failures().except(dismissals))

@@ -205,6 +205,21 @@ class JobAdminTest {
   }
 
   @Test
+  void failures_oneSeriesOnChangingInstances_staysListedWhole_S13_5() {
+    Failures all = Failures.NONE;
+    for (int tick = 1; tick <= 30; tick++) {
+      all = all.after(new LastRun(at(tick), null, null, Outcome.FAILED, "instance " + tick / 3));
+    }
+    put(0, 1, 1, all);
+
+    JobSummary job = admin.jobs(o -> o).items().get(0);
+
+    assertThat(job.failures())
+        .containsExactly(new JobSummary.FailedRuns(at(1), at(30), 30, Outcome.FAILED));
+    assertThat(job.lastFailure().orElseThrow().instance()).isEqualTo("instance 10");
+  }
+
+  @Test
   void failures_irregular_keepsOnlyTheLatest() {
     Failures many = missed(LongStream.rangeClosed(1, 100).map(i -> i * i).toArray());
 

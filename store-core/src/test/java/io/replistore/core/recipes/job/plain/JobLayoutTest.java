@@ -3,6 +3,7 @@ package io.replistore.core.recipes.job.plain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.Bytes;
+import io.replistore.api.admin.JobSummary;
 import io.replistore.api.admin.JobSummary.Outcome;
 import io.replistore.api.admin.Problem;
 import io.replistore.api.coordination.ScheduledJob;
@@ -15,6 +16,7 @@ import io.replistore.core.recipes.session.RecipeKind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -159,6 +161,32 @@ class JobLayoutTest extends PlainJobFixture {
     clock.advance(Duration.ofSeconds(30));
 
     assertThat(runs).contains("b1", "b2").doesNotHaveDuplicates();
+  }
+
+  @Test
+  void partitionsChange_theirFailuresOverlap_noListedSeriesIsDisplaced_S13_5() {
+    minutes(40);
+    Instant now = Instant.ofEpochSecond(40 * 60);
+    for (int partition = 0; partition < 3; partition++) {
+      Failures failures = Failures.NONE;
+      // Each of four outages has lasted longer for the later partitions.
+      for (int first : List.of(1, 11, 21, 31)) {
+        List<Instant> ticks =
+            IntStream.range(first, first + 3 + partition)
+                .mapToObj(minute -> Instant.ofEpochSecond(60L * minute))
+                .toList();
+        failures = failures.withMissed(ticks, "a");
+      }
+      JobRecord record = JobRecord.first(now).adopted(1, 3, now).withFailures(failures);
+      putRecord("group:job:j:j", partition, record.withNext(now.plusSeconds(60), now));
+    }
+    List<JobSummary.FailedRuns> listed = summary().failures();
+
+    instance().schedule("j", MINUTELY, noting("b"));
+    minutes(1);
+
+    assertThat(runs).containsExactly("b41");
+    assertThat(summary().failures()).hasSize(4).isEqualTo(listed);
   }
 
   @ParameterizedTest
