@@ -11,6 +11,7 @@ import static io.replistore.raft.internal.control.bootstrap.BootstrapReport.UNKN
 import static io.replistore.raft.internal.control.bootstrap.BootstrapReport.UNREACHABLE;
 import static io.replistore.raft.internal.control.bootstrap.BootstrapReport.WAITING;
 
+import io.replistore.api.internal.HealthReasons;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -165,7 +166,8 @@ public final class BootstrapPolicy {
     if (!preparing.isEmpty()) {
       return new Decision(
           Action.WAIT,
-          "this member has no data and is waiting for "
+          ownState(now)
+              + " and is waiting for "
               + preparing
               + " to finish looking for an existing cluster or a backup; if this persists, their logs have the reason");
     }
@@ -224,24 +226,29 @@ public final class BootstrapPolicy {
     List<String> waiting = founders(now, WAITING::equals);
     if (missing.equals(waiting)) {
       return Optional.of(
-          "this member has no data, and "
+          ownState(now)
+              + ", and "
               + waiting
               + " are waiting to join a cluster that they have seen: start its members, or restart "
               + waiting
               + " if its data is lost");
     }
-    if (now.seed() == Seed.RESTORED) {
-      return Optional.of(
-          "this member was restored from a backup and is waiting for "
-              + missing
-              + ": restore the same backup there, and start them");
-    }
     return Optional.of(
-        "this member has no data and is waiting for "
+        ownState(now)
+            + " and is waiting for "
             + missing
             + " to report whether a cluster already exists"
             + (now.seed() == Seed.STAGED ? ", which may have newer data than the backup" : "")
-            + ": start them, with empty directories if their data is lost");
+            + (now.seed() == Seed.RESTORED
+                ? ": start them, after restoring the same backup on any that has no data"
+                : ": start them, with empty directories if their data is lost"));
+  }
+
+  /** The list of problems takes a member without data for one that may have lost it. */
+  private static String ownState(Observation now) {
+    return now.seed() == Seed.RESTORED
+        ? "this member was restored from a backup"
+        : HealthReasons.NO_OWN_DATA;
   }
 
   /** A staged backup proves that a cluster existed, so a missing member may have newer data. */
@@ -289,7 +296,8 @@ public final class BootstrapPolicy {
     return now.hasWaited(now.listeningPeriod()) || isShortened
         ? Optional.empty()
         : Optional.of(
-            "this member has no data and is listening for an existing cluster, for up to "
+            ownState(now)
+                + " and is listening for an existing cluster, for up to "
                 + now.listeningPeriod().toSeconds()
                 + " s");
   }

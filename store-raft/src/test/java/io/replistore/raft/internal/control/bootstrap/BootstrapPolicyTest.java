@@ -10,7 +10,6 @@ import io.replistore.raft.internal.control.bootstrap.BootstrapPolicy.Seed;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.aggregator.ArgumentsAccessor;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -102,14 +101,21 @@ class BootstrapPolicyTest {
     assertThat(BootstrapPolicy.decide(observation).action()).isEqualTo(row.get(7, Action.class));
   }
 
-  @Test
-  void restoredMember_whileAnotherIsDown_asksForTheSameBackupInsteadOfAnEmptyDirectory() {
-    Peers peers = new Peers(peers("founder", "READY UNREACHABLE"), Map.of(), Map.of(), false);
+  @ParameterizedTest
+  @CsvSource({
+    "READY UNREACHABLE, 10",
+    "READY PREPARING, 10",
+    "READY WAITING, 10",
+    "READY READY, 1"
+  })
+  void restoredMember_whileItWaits_doesNotReportLostData(String others, int seconds) {
+    Peers peers = new Peers(peers("founder", others), Map.of(), Map.of(), false);
     Observation observation =
-        new Observation(Rule.ALL, Seed.RESTORED, peers, Duration.ofSeconds(10), LISTENING, false);
+        new Observation(
+            Rule.ALL, Seed.RESTORED, peers, Duration.ofSeconds(seconds), LISTENING, false);
 
     assertThat(BootstrapPolicy.decide(observation).reason())
-        .contains("restore the same backup")
-        .doesNotContain("has no data", "empty director");
+        .startsWith("this member was restored from a backup")
+        .doesNotContain("empty director");
   }
 }
