@@ -16,7 +16,8 @@ import java.util.Optional;
  * @param lastFailure the latest run that did not succeed and was neither repeated successfully nor
  *     dismissed. A tick that was missed within the last day takes precedence over failures that a
  *     success has followed. Each partition keeps its last 8 series of equally spaced failures, and
- *     up to 1,000 ticks of one outage
+ *     up to 1,000 ticks of one outage. If the latest runs of a series were repeated or dismissed,
+ *     the instance is still that of its latest run
  * @param lastSuccess the time of the latest success; for a partitioned job, the oldest such time
  *     among the partitions. Empty until each partition has succeeded
  * @param nextRun the next due time, which is in the past if the job is overdue

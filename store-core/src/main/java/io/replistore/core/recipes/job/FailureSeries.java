@@ -28,8 +28,7 @@ record FailureSeries(long first, long step, LastRun latest) {
 
   /** Joins those that overlap or continue each other, whatever their instances. */
   static List<FailureSeries> joined(List<FailureSeries> all) {
-    return DueTimes.joined(all.stream().flatMap(one -> one.within(one.first, one.last()).stream()))
-        .stream()
+    return DueTimes.joined(all.stream().map(FailureSeries::dueTimes)).stream()
         .map(span -> new FailureSeries(span.first(), span.step(), latestOf(span, all)))
         .toList();
   }
@@ -40,6 +39,10 @@ record FailureSeries(long first, long step, LastRun latest) {
         .findFirst()
         .orElseThrow()
         .latest;
+  }
+
+  private DueTimes dueTimes() {
+    return new DueTimes(first, first == last() ? 1 : step, last(), latest.outcome());
   }
 
   long last() {
