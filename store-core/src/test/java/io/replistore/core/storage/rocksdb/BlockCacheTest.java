@@ -65,8 +65,10 @@ class BlockCacheTest {
         assertThat(countRows(snapshot)).isEqualTo(ROWS);
         assertThat(cachedBytes(storage)).as("after a range").isLessThan(before + (128 << 10));
 
-        assertThat(blocksRead(snapshot, () -> snapshot.get(Table.INDEX, row(0)))).isPositive();
-        awaitCached(snapshot, () -> snapshot.get(Table.INDEX, row(0)));
+        // Any get or seek may be sampled, so only the steps of a range are sure to miss the cache.
+        assertThat(blocksRead(snapshot, () -> assertThat(countRows(snapshot)).isEqualTo(ROWS)))
+            .isPositive();
+        awaitCached(snapshot, () -> snapshot.get(Table.INDEX, row(ROWS / 4)));
         awaitCached(snapshot, () -> seek(snapshot, row(ROWS / 2)));
       }
     }
