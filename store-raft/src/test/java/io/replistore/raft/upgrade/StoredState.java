@@ -163,9 +163,13 @@ enum StoredState {
   INTERRUPTED_DELIVERY("0.5.0") {
     @Override
     void advance(Turn turn) {
+      KeyValueStore kv = turn.store().kv();
       SharedQueue queue = turn.session().queue("q", o -> o.deliveriesMax(2));
-      completePrevious(queue, turn);
+      if (kv.get("last").exists()) {
+        take(queue, kv.get("last").utf8(), Claim::complete);
+      }
       queue.add(turn.value());
+      kv.put("last", turn.value());
       Semaphore begun = new Semaphore(0);
       QueueWorker worker =
           queue.worker(
