@@ -15,9 +15,12 @@ public final class KeyText {
   private static final String PEM =
       "-{0,5}BEGIN [A-Z0-9 ]{0,20}PRIVATE KEY.*?(?:END [A-Z0-9 ]{0,20}PRIVATE KEY-*|\\z)";
 
+  /** How the Base64 of a key begins: a long DER sequence, or a short one with a version number. */
+  private static final String DER = "MI[GHI]|M[A-H][A-Za-z0-9]CAQ";
+
   /** The Base64 of a PEM file, as in a Kubernetes secret, or of a key without its PEM lines. */
   private static final String BASE64 =
-      "(?<![A-Za-z0-9])(?:LS0tLS1CRUdJTi|M(?:I[GHI]|H[cQ]|E[Ec]|C4))[A-Za-z0-9+/]{40}[A-Za-z0-9+/=\\s\\\\]*";
+      "(?<![A-Za-z0-9])(?:LS0tLS1CRUdJTi|" + DER + ")[A-Za-z0-9+/]{40}[A-Za-z0-9+/=\\s\\\\]*";
 
   private static final Pattern KEY = Pattern.compile(PEM + "|" + BASE64, Pattern.DOTALL);
 
