@@ -77,7 +77,7 @@ record LastValid<T>(KeyValueStore kv, Cluster cluster, HistoryKeys keys, ConfigR
             recorded.stream().map(valid -> valid.version().revision()),
             kept.stream().filter(isCurrent).map(KeyValue::modRevision));
     UnprotectedCopies copies = keys.unprotected();
-    return copies.areTrusted(history, cluster)
+    return copies.areTrusted(rejected, history, cluster)
             && copies.mayBeNewer(rejected, history, knownToHistory)
         ? readIfPossible(copies.all()).stream().filter(isCurrent).toList()
         : List.of();

@@ -22,14 +22,22 @@ record UnprotectedCopies(HistoryKeys keys) {
 
   /**
    * Whether an old release may have written a copy. 0.5.0 always begins a binary history. 0.4.0
-   * records none, so it can also have followed a text history, but only in the rollback window.
+   * records none, so it can also have followed a text history, after a rollback. The rollback
+   * window shows that only on a member and until it closes, and a restored cluster has none. A
+   * validated change that the history lacks shows it everywhere, and takes write access to forge.
    *
    * @param history the configuration's history
    */
-  boolean areTrusted(List<KeyValue> history, Cluster cluster) {
+  boolean areTrusted(StoredValues rejected, List<KeyValue> history, Cluster cluster) {
     Bytes textHead = keys.head(Fields.Layout.TEXT);
     return keys.headIn(history).filter(head -> head.key().equals(textHead)).isEmpty()
-        || cluster.rollbackWindow().isPresent();
+        || cluster.rollbackWindow().isPresent()
+        || isMissing(rejected.modRevision(keys.prefix()), versionsIn(history));
+  }
+
+  /** A history is bounded, so it does not lack a change from before its oldest version. */
+  private static boolean isMissing(Revision change, List<Revision> listed) {
+    return !listed.contains(change) && listed.stream().anyMatch(change::isAfter);
   }
 
   /**
@@ -37,12 +45,14 @@ record UnprotectedCopies(HistoryKeys keys) {
    * while no view is open. Otherwise no copy can be newer than these versions.
    */
   boolean mayBeNewer(StoredValues rejected, List<KeyValue> history, Stream<Revision> known) {
-    List<Revision> listed =
-        keys.headIn(history).flatMap(HistoryHead::decode).stream()
-            .flatMap(head -> head.versions().stream())
-            .map(HistoryHead.Version::revision)
-            .toList();
-    return known.map(rejected::intermediatePuts).noneMatch(listed::containsAll);
+    return known.map(rejected::intermediatePuts).noneMatch(versionsIn(history)::containsAll);
+  }
+
+  private List<Revision> versionsIn(List<KeyValue> history) {
+    return keys.headIn(history).flatMap(HistoryHead::decode).stream()
+        .flatMap(head -> head.versions().stream())
+        .map(HistoryHead.Version::revision)
+        .toList();
   }
 
   /**

@@ -26,6 +26,7 @@ import io.replistore.core.recipes.coordination.Recipes;
 import io.replistore.core.recipes.session.SessionRegistry;
 import io.replistore.core.time.ManualTicker;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -330,10 +331,13 @@ class LastValidTest {
 
   /** Writes a copy with the rate 7 as 0.5.0 does, which stands in for {@code rejectedRate}. */
   private void putUnprotectedCopy(String rejectedRate) {
-    Bytes name = Bytes.utf8("rate");
-    Bytes digest =
-        KeptVersion.digest(
-            ConfigContent.EMPTY.with(Map.of(name, Optional.of(Bytes.utf8(rejectedRate)))));
+    putUnprotectedCopy(Map.of("rate", rejectedRate));
+  }
+
+  private void putUnprotectedCopy(Map<String, String> rejected) {
+    Map<Bytes, Optional<Bytes>> values = new HashMap<>();
+    rejected.forEach((name, value) -> values.put(Bytes.utf8(name), Optional.of(Bytes.utf8(value))));
+    Bytes digest = KeptVersion.digest(ConfigContent.EMPTY.with(values));
     store
         .kv()
         .put(
@@ -341,7 +345,7 @@ class LastValidTest {
             new Fields(Fields.Layout.BINARY)
                 .add(store.status().revision().value() - 1)
                 .add(digest)
-                .add(name)
+                .add(Bytes.utf8("rate"))
                 .add(Bytes.utf8("7"))
                 .toBytes());
   }
@@ -384,14 +388,15 @@ class LastValidTest {
     store.txn().then(Op.put("/config/rate", rate), Op.put("/config/", "")).commit();
   }
 
+  /** Plain puts, which any release can have made while no view was open. */
   private void putCopyOfAVersionThatTheHistoryHasMissed() {
     try (ConfigView<Limits> config = open(store)) {
       config.change(edit -> edit.put("rate", "5"));
       put("rate", "0");
     }
-    changeUnrecorded("7");
+    put("ceiling", "900");
     put("rate", "0");
-    putUnprotectedCopy("0");
+    putUnprotectedCopy(Map.of("ceiling", "900", "rate", "0"));
     compact();
   }
 
@@ -422,6 +427,21 @@ class LastValidTest {
 
     assertThat(openInRollbackWindow(Limits::read).value().rate()).isEqualTo(7);
     store.kv().delete(KEYS.unprotected().all());
+    assertThat(open(store).value().rate()).isEqualTo(7);
+  }
+
+  /** A restored cluster has no rollback window, and a client does not see the window. */
+  @Test
+  void copyOfAValidatedChangeThatTheHistoryLacks_isUsedWithoutARollbackWindow() {
+    try (ConfigView<Limits> config = open(store)) {
+      config.change(edit -> edit.put("rate", "5"));
+      put("rate", "0");
+    }
+    changeUnrecorded("7");
+    put("rate", "0");
+    putUnprotectedCopy("0");
+    compact();
+
     assertThat(open(store).value().rate()).isEqualTo(7);
   }
 
