@@ -15,12 +15,18 @@ public final class KeyText {
   private static final String PEM =
       "-{0,5}BEGIN [A-Z0-9 ]{0,20}PRIVATE KEY.*?(?:END [A-Z0-9 ]{0,20}PRIVATE KEY-*|\\z)";
 
-  /** How the Base64 of a key begins: a long DER sequence, or a short one with a version number. */
-  private static final String DER = "MI[GHI]|M[A-H][A-Za-z0-9]CAQ";
+  /**
+   * How the Base64 of a key begins: a long DER sequence, a medium one with a version number or an
+   * inner sequence, or a short one with a version number.
+   */
+  private static final String DER = "MII|MI[GH].(?:AgE|M)|M[A-H][A-Za-z0-9]CAQ";
 
-  /** The Base64 of a PEM file, as in a Kubernetes secret, or of a key without its PEM lines. */
+  /**
+   * The Base64 of a PEM file, as in a Kubernetes secret, or of a key without its PEM lines. A path
+   * on Windows has backslashes in place of the slashes.
+   */
   private static final String BASE64 =
-      "(?<![A-Za-z0-9])(?:LS0tLS1CRUdJTi|" + DER + ")[A-Za-z0-9+/]{40}[A-Za-z0-9+/=\\s\\\\]*";
+      "(?<![A-Za-z0-9])(?:LS0tLS1CRUdJTi|" + DER + ")[A-Za-z0-9+/\\\\]{40}[A-Za-z0-9+/=\\s\\\\]*";
 
   private static final Pattern KEY = Pattern.compile(PEM + "|" + BASE64, Pattern.DOTALL);
 

@@ -8,6 +8,7 @@ import java.util.Base64;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class KeyTextTest {
   @ParameterizedTest
@@ -23,8 +24,16 @@ class KeyTextTest {
   }
 
   @Test
-  void hide_pathThatConsistsOfBase64Characters_isShown() {
-    String path = "/MEDIA/services/orders/production/secrets/certificates/member.key";
+  void hide_keyThatWindowsHasParsedAsAPath_isHidden() {
+    String key = "MC4CAQAwBQYDK2VwBCIEI" + "abcd\\".repeat(8) + "abc";
+
+    assertThat(KeyText.hide(key)).isEqualTo(KeyText.HIDDEN);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/MEDIA", "/MIGRATION"})
+  void hide_pathThatConsistsOfBase64Characters_isShown(String root) {
+    String path = root + "/services/orders/production/secrets/certificates/member.key";
 
     assertThat(KeyText.hide(path)).isEqualTo(path);
   }
