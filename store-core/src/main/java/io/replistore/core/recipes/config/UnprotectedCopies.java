@@ -23,8 +23,9 @@ record UnprotectedCopies(HistoryKeys keys) {
   /**
    * Whether an old release may have written a copy. 0.5.0 always begins a binary history. 0.4.0
    * records none, so it can also have followed a text history, after a rollback. The rollback
-   * window shows that only on a member and until it closes, and a restored cluster has none. A
-   * validated change that the history lacks shows it everywhere, and takes write access to forge.
+   * window shows that only on a member and until it closes, and a restored cluster has none. So the
+   * copy also counts if the history lacks the last validated change, as it does after each one by
+   * 0.4.0. A later release can leave the same gap, such as with a change that alters no value.
    *
    * @param history the configuration's history
    */
