@@ -135,6 +135,8 @@ final class Disasters {
             outdated.remove(chosen);
           }
 
+          // The guide spares a member that has repaired itself: the quorum may need it.
+          outdated.removeIf(this::isReady);
           operator.shutDown(outdated);
           if (usesCommand && deployment.plan.gracePeriod().isPresent()) {
             restartIfStoppedByOldMembers(survivor);
@@ -150,6 +152,10 @@ final class Disasters {
       cluster.awaitHealthy();
     }
     verify(loss);
+  }
+
+  private boolean isReady(SimulatedMember member) {
+    return operator.query(member, store -> store.cluster().localHealth().ready()).orElse(false);
   }
 
   /** Chooses the member that reports the highest index, and restarts it until it serves. */
