@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.replistore</groupId>
   <artifactId>replistore</artifactId>
-  <version>0.7.0-SNAPSHOT</version>
+  <version>0.8.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Replistore</name>
   <description>etcd's data model inside your JVM: an embeddable, replicated, multi-version key-value store.</description>
