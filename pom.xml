@@ -144,7 +144,7 @@
          to package. A comparison with the latest release covers the earlier ones, because each
          release has passed the same check. .ci/record-api sets api.release. -->
     <api.phase>none</api.phase>
-    <api.release>0.6.0</api.release>
+    <api.release>0.7.0</api.release>
     <!-- A module that bundles libraries sets a phase before its shading, and the group IDs that it
          leaves out; see build/bundling/README.md. -->
     <bundle.phase>none</bundle.phase>
