@@ -14,25 +14,37 @@ import io.replistore.api.admin.JobSummary.FailedRuns;
 import io.replistore.api.admin.JobSummary.Outcome;
 import io.replistore.api.codec.Codec;
 import io.replistore.api.config.ConfigView;
+import io.replistore.api.coordination.Claim;
+import io.replistore.api.coordination.JobHandler;
+import io.replistore.api.coordination.QueueConsumer;
+import io.replistore.api.coordination.QueueWorker;
 import io.replistore.api.coordination.Schedule;
 import io.replistore.api.coordination.ScheduledJob;
 import io.replistore.api.coordination.Session;
+import io.replistore.api.coordination.SharedQueue;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
- * Plain jobs and a configuration with a text history, which the data directories and backups of a
- * release contain since 0.6.0. Writes them, and checks that a later version continues from them.
+ * Writes recipes into the data directories and backups of a release, and checks that a later
+ * version continues from them. Since 0.6.0, those are plain jobs and a configuration with a text
+ * history. 0.7.0 adds a job whose partitions have changed, and an item with a forgiven delivery.
  */
 public final class ReleasedRecipes {
   public static final String SINCE = "0.6.0";
 
   private static final String RARE = "rare";
   private static final String FAILING = "failing";
+  private static final String REPARTITIONED = "repartitioned";
+  private static final String FORGIVING = "forgiving";
   private static final Duration INTERVAL = Duration.ofDays(3_650);
 
   /** A job's records are deleted some time after its last tick. */
@@ -59,6 +71,8 @@ public final class ReleasedRecipes {
     try (Session session = store.coordination().openSession()) {
       fail(session, FAILING, ticks(now.plusSeconds(3), now.plusSeconds(4), now.plusSeconds(5)), 3);
       fail(session, RARE, Schedule.every(INTERVAL), 1);
+      failAndRepartition(session);
+      interruptDelivery(session);
     }
     Instant first = dueTimes(FAILING).get(0);
     assertThat(admin.dismiss(job(FAILING).id(), first, first)).isTrue();
@@ -85,11 +99,86 @@ public final class ReleasedRecipes {
     }
   }
 
-  public void assertUsable() {
+  /** Leaves the failed runs of two partitions, and an origin from which three continue. */
+  private void failAndRepartition(Session session) {
+    Set<Integer> failed = ConcurrentHashMap.newKeySet();
+    JobHandler fails =
+        run -> {
+          failed.add(run.partition());
+          throw new IllegalStateException("fails on purpose");
+        };
+    Schedule rare = Schedule.every(INTERVAL);
+    try (ScheduledJob unused = session.schedule(REPARTITIONED, rare, fails, o -> o.partitions(2))) {
+      waitUntil(() -> failed.size() == 2);
+    }
+    try (ScheduledJob unused = session.schedule(REPARTITIONED, rare, fails, o -> o.partitions(3))) {
+      waitUntil(this::hasOrigin);
+    }
+  }
+
+  private boolean hasOrigin() {
+    return store.kv().range(KeyRange.prefix("/coordination/job/")).keyValues().stream()
+        .anyMatch(key -> key.keyUtf8().endsWith("/origin"));
+  }
+
+  /** Closing the worker interrupts its handler, for which the item is not at fault. */
+  private void interruptDelivery(Session session) {
+    SharedQueue queue = session.queue(FORGIVING, o -> o.deliveriesMax(2));
+    queue.add("item");
+    CompletableFuture<Void> begun = new CompletableFuture<>();
+    try (QueueWorker unused =
+        queue.worker(
+            claim -> {
+              begun.complete(null);
+              new CountDownLatch(1).await();
+            },
+            o -> o.drainTimeout(Duration.ZERO))) {
+      waitUntil(begun::isDone);
+    }
+  }
+
+  /** Checks what {@code release} has written. */
+  public void assertUsable(String release) {
     assertIntervalContinues();
     assertSeriesIsRepeatedWithoutTheDismissedRun();
     assertLastValidValueApplies();
     assertHistoryReverts();
+    if (Releases.isAtLeast(release, "0.7.0")) {
+      assertNewPartitionsInheritTheFailures();
+      assertForgivenDeliveryCostsNoBudget();
+    }
+  }
+
+  private void assertNewPartitionsInheritTheFailures() {
+    assertThat(hasOrigin()).as("an origin").isTrue();
+    Set<Integer> repeated = ConcurrentHashMap.newKeySet();
+    try (ScheduledJob unused =
+        store
+            .coordination()
+            .schedule(
+                REPARTITIONED,
+                Schedule.every(INTERVAL),
+                run -> repeated.add(run.partition()),
+                o -> o.partitions(3))) {
+      assertThat(job(REPARTITIONED).failures()).isNotEmpty();
+      admin.rerun(job(REPARTITIONED).id(), Instant.EPOCH, LAST_TICK);
+      waitUntil(() -> job(REPARTITIONED).failures().isEmpty());
+    }
+    assertThat(repeated).containsExactlyInAnyOrder(0, 1, 2);
+  }
+
+  private void assertForgivenDeliveryCostsNoBudget() {
+    SharedQueue queue = store.coordination().queue(FORGIVING, o -> o.deliveriesMax(2));
+    try (QueueConsumer consumer = queue.consumer()) {
+      for (int deliveries : List.of(2, 3)) {
+        try (Claim claim = consumer.poll().orElseThrow()) {
+          assertThat(claim.deliveries()).isEqualTo(deliveries);
+          claim.release();
+        }
+      }
+      assertThat(consumer.poll()).isEmpty();
+    }
+    assertThat(queue.deadLetters().size()).isOne();
   }
 
   private void assertIntervalContinues() {

@@ -102,11 +102,11 @@ class ReleasedBackupTest {
 
   @ParameterizedTest
   @MethodSource("withPlainJobs")
-  void restore_plainJobsAndConfigHistory_continue(String release) throws Exception {
+  void restore_recipes_continue(String release) throws Exception {
     ManualTicker clock = new ManualTicker();
     try (ReplicatedStore store =
         InMemoryStore.restore(backupOf(release), r -> r, o -> o.ticker(clock))) {
-      ReleasedBackup.recipes(store, clock).assertUsable();
+      ReleasedBackup.recipes(store, clock).assertUsable(release);
     }
   }
 

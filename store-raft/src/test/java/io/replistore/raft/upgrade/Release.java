@@ -5,7 +5,7 @@ import io.replistore.core.Releases;
 /**
  * What a member runs while its cluster changes between a released version and this one.
  *
- * @param previous the released version, such as 0.6.0
+ * @param previous the released version, such as 0.7.0
  * @param isThisVersion false if the member runs {@code previous}
  */
 public record Release(String previous, boolean isThisVersion) {

@@ -63,7 +63,7 @@ class ReleasedDataTest {
         assertThat(leader.cluster().rollbackWindow()).isEmpty();
       }
       if (Releases.isAtLeast(version, ReleasedRecipes.SINCE)) {
-        new ReleasedRecipes(leader, () -> {}).assertUsable();
+        new ReleasedRecipes(leader, () -> {}).assertUsable(version);
       }
     }
     try (TestCluster again = ReleasedData.open(directory)) {

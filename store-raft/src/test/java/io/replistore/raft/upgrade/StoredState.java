@@ -166,7 +166,15 @@ enum StoredState {
       KeyValueStore kv = turn.store().kv();
       SharedQueue queue = turn.session().queue("q", o -> o.deliveriesMax(2));
       if (kv.get("last").exists()) {
-        take(queue, kv.get("last").utf8(), Claim::complete);
+        take(
+            queue,
+            kv.get("last").utf8(),
+            claim -> {
+              if (turn.release().bothAreAtLeast("0.7.0")) {
+                assertThat(claim.deliveries()).as("with the forgiven one").isEqualTo(2);
+              }
+              claim.complete();
+            });
       }
       queue.add(turn.value());
       kv.put("last", turn.value());
@@ -312,6 +320,35 @@ enum StoredState {
         await().until(failed::isDone);
       }
       kv.put("last", failed.join().toString());
+    }
+  },
+  /** The job runs only in its first turn. Each later turn changes the number of partitions. */
+  JOB_PARTITIONS("0.7.0") {
+    @Override
+    void advance(Turn turn) {
+      KeyValueStore kv = turn.store().kv();
+      SharedCounter calls = turn.recipes().counter("calls");
+      long owners = turn.recipes().counter("owners").incrementAndGet().value();
+      long begun = kv.put("begun", turn.value()).revision().value();
+      int partitions = owners % 2 == 1 ? 2 : 3;
+      JobHandler fails =
+          run -> {
+            calls.incrementAndGet();
+            throw new IllegalStateException("fails on purpose");
+          };
+      try (ScheduledJob unused =
+          turn.session()
+              .schedule("j", Schedule.every(Turn.NEVER), fails, o -> o.partitions(partitions))) {
+        await().until(() -> owners == 1 ? calls.get().value() == 2 : hasOriginAfter(kv, begun));
+      }
+      assertThat(calls.get().value()).as("calls").isEqualTo(2);
+      assertThat(job(turn).orElseThrow().failures()).as("inherited failures").isNotEmpty();
+    }
+
+    private boolean hasOriginAfter(KeyValueStore kv, long revision) {
+      return kv.range(KeyRange.prefix("/coordination/job/")).keyValues().stream()
+          .anyMatch(
+              key -> key.keyUtf8().endsWith("/origin") && key.modRevision().value() > revision);
     }
   },
   TOPIC {
