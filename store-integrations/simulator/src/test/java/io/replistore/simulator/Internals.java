@@ -4,6 +4,7 @@ import io.replistore.raft.RaftStoreConfig;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** Gives the campaigns in other packages more control than the public API does. */
@@ -45,6 +46,11 @@ public final class Internals {
   public static void slowDownColdReads(SimulatedProcess process, Duration max) {
     process.disk().drive().setCacheCold(true);
     process.disk().slowDownReads(max);
+  }
+
+  /** Adds the time that {@code delay} returns to each sync, for the rest of the simulation. */
+  public static void delaySyncs(SimulatedProcess process, Supplier<Duration> delay) {
+    process.disk().drive().setSyncListener(() -> Simulation.current().sleep(delay.get()));
   }
 
   /** Delays each write to the log and to the state, and so the apply thread. */

@@ -5,6 +5,7 @@ import io.replistore.raft.internal.io.jraft.fitness.LeaderFitness;
 import io.replistore.raft.internal.io.jraft.timer.AdaptiveElectionTimeout;
 import io.replistore.raft.shaded.protobuf.Message;
 import io.replistore.raft.shaded.protobuf.UnknownFieldSet;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -19,8 +20,8 @@ public final class FitnessReports {
   /** Follows the field of the cluster ID. */
   private static final int FIELD = 1_001;
 
-  /** A fit voter has started its election within this many election timeouts. */
-  private static final int TIMEOUTS_BEFORE_LATE_CAMPAIGN = 4;
+  /** How long after its election timeout an unfit member campaigns, in heartbeat intervals. */
+  private static final int LATE_CAMPAIGN_HEARTBEATS = 3 * AdaptiveElectionTimeout.HEARTBEATS;
 
   private final AdaptiveElectionTimeout electionTimeout;
   private final Map<MemberId, Long> delays = new ConcurrentHashMap<>();
@@ -41,9 +42,13 @@ public final class FitnessReports {
 
   /** An unfit member campaigns only after the others have had their chance. */
   boolean leavesTheElectionToOthers() {
+    Duration wait =
+        electionTimeout
+            .heartbeatInterval()
+            .multipliedBy(LATE_CAMPAIGN_HEARTBEATS)
+            .plus(electionTimeout.timeout());
     return ownDelayNanos.getAsLong() >= LeaderFitness.DOUBTFUL_NANOS
-        && electionTimeout.now() - heartbeatNanos
-            < TIMEOUTS_BEFORE_LATE_CAMPAIGN * electionTimeout.timeout().toNanos();
+        && electionTimeout.now() - heartbeatNanos < wait.toNanos();
   }
 
   /** Adds this member's delay to its response to a heartbeat. */

@@ -6,9 +6,7 @@ import io.replistore.raft.internal.common.leaderlease.VoteGuard;
 import io.replistore.raft.internal.common.wire.CommitPoint;
 import io.replistore.raft.internal.io.jraft.timer.AdaptiveElectionTimeout;
 import io.replistore.raft.shaded.alipay.sofa.jraft.Status;
-import io.replistore.raft.shaded.alipay.sofa.jraft.core.NodeImpl;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.State;
-import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogId;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.PeerId;
 import io.replistore.raft.shaded.alipay.sofa.jraft.error.RaftError;
 import io.replistore.raft.shaded.alipay.sofa.jraft.error.RaftException;
@@ -19,7 +17,6 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapsh
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotResponse;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexRequest;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexResponse;
-import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteResponse;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcResponseClosure;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcResponseClosureAdapter;
@@ -36,8 +33,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 
-/** A jraft node with stricter rules for votes and linearizable reads. */
-public final class GuardedNode extends NodeImpl {
+/** A jraft node with stricter rules for appends, transfers and linearizable reads. */
+public final class GuardedNode extends VotingNode {
   /** Much longer than a healthy node holds its lock. */
   private static final long BUSY_MILLIS_MAX = 500;
 
@@ -51,7 +48,7 @@ public final class GuardedNode extends NodeImpl {
   private final ThreadFailures failures = ThreadFailures.current();
   private final AdaptiveElectionTimeout electionTimeout;
   private final Object adjusting = new Object();
-  private final FitnessReports fitness;
+
   private volatile boolean isVoter = true;
   private volatile Runnable onSnapshotInstalled = () -> {};
   private volatile Optional<HistoryGuard> history = Optional.empty();
@@ -71,11 +68,11 @@ public final class GuardedNode extends NodeImpl {
       Optional<VoteGuard> guard,
       LeaderLease lease,
       AdaptiveElectionTimeout electionTimeout) {
-    super(group, self);
+    super(group, self, guard, new FitnessReports(electionTimeout));
     this.guard = guard;
     this.lease = lease;
     this.electionTimeout = electionTimeout;
-    fitness = new FitnessReports(electionTimeout);
+
     // The thread that detects the change must not block on the node's lock.
     electionTimeout.whenChanged(
         () -> {
@@ -166,10 +163,6 @@ public final class GuardedNode extends NodeImpl {
     hasSpace = fits;
   }
 
-  public FitnessReports fitness() {
-    return fitness;
-  }
-
   /** {@code refresh} starts a snapshot if the last one is outdated, without blocking. */
   public void refreshSnapshotsBy(Supplier<Future<?>> refresh) {
     snapshotRefresh = refresh;
@@ -235,7 +228,7 @@ public final class GuardedNode extends NodeImpl {
       // A commit notice can overtake its entry, if another thread was still sending that.
       received.expect(new CommitPoint(request.getCommittedIndex(), request.getTerm()));
     }
-    return fitness.addOwn(respondWithoutEntries(request, done));
+    return fitness().addOwn(respondWithoutEntries(request, done));
   }
 
   private Message respondWithoutEntries(AppendEntriesRequest request, RpcRequestClosure done) {
@@ -297,10 +290,6 @@ public final class GuardedNode extends NodeImpl {
     }
   }
 
-  private boolean hasLogFailed() {
-    return logManager() != null && logManager().hasError();
-  }
-
   /** Whether {@code request} has neither entries nor the data field that a probe has. */
   public static boolean isHeartbeat(Object request) {
     return request instanceof AppendEntriesRequest append
@@ -347,124 +336,6 @@ public final class GuardedNode extends NodeImpl {
 
   private static boolean isConfirmation(Message reply) {
     return reply instanceof AppendEntriesResponse response && response.getSuccess();
-  }
-
-  @Override
-  public Message handleRequestVoteRequest(RequestVoteRequest request) {
-    return unlessLogFails(
-        () ->
-            guard.isPresent()
-                ? guard.get().vote(() -> vote(request), () -> rejection(request))
-                : vote(request));
-  }
-
-  /**
-   * A leader never grants a pre-vote; it steps down by itself when it loses its quorum. jraft
-   * grants one as soon as one member has been silent for an election timeout, so that member alone
-   * could depose the leader.
-   */
-  @Override
-  public Message handlePreVoteRequest(RequestVoteRequest request) {
-    return isLeader(false) ? rejection(request) : unlessLogFails(() -> preVote(request));
-  }
-
-  /**
-   * jraft rejects a candidate that is not a voter in this node's configuration. If the candidate's
-   * log is newer, that configuration may be outdated, and only a leader could update it.
-   */
-  private Message preVote(RequestVoteRequest request) {
-    Message reply = super.handlePreVoteRequest(request);
-    return reply instanceof RequestVoteResponse response
-            && !response.getGranted()
-            && !response.hasErrorResponse()
-            && request.getTerm() >= response.getTerm()
-            && getLeaderId() == null
-            && isBehind(request)
-        ? response.toBuilder().setGranted(true).build()
-        : reply;
-  }
-
-  /** False for an empty log: a node that never received an entry has not become a voter. */
-  private boolean isBehind(RequestVoteRequest candidate) {
-    LogId own = logManager().getLastLogId(false);
-    return own.getIndex() > 0 && lastLogId(candidate).compareTo(own) > 0;
-  }
-
-  private static LogId lastLogId(RequestVoteRequest candidate) {
-    return new LogId(candidate.getLastLogIndex(), candidate.getLastLogTerm());
-  }
-
-  /**
-   * The response of {@code vote}, which waits for log writes, or an error if they fail meanwhile.
-   * In that case the member is being stopped.
-   */
-  private Message unlessLogFails(Supplier<Message> vote) {
-    try {
-      return vote.get();
-    } catch (IllegalStateException e) {
-      if (!hasLogFailed()) {
-        throw e;
-      }
-      return RpcFactoryHelper.responseFactory()
-          .newResponse(
-              RequestVoteResponse.getDefaultInstance(),
-              RaftError.EIO,
-              "The log cannot be written.");
-    }
-  }
-
-  private Message vote(RequestVoteRequest request) {
-    if (metaStorage() instanceof VoteStorage votes) {
-      votes.beforeVote(request.getTerm(), () -> choice(request));
-    }
-    return super.handleRequestVoteRequest(request);
-  }
-
-  /** The node's vote in a new term: the candidate, if its log is sufficiently up to date. */
-  private PeerId choice(RequestVoteRequest request) {
-    PeerId candidate = new PeerId();
-    return lastLogId(request).compareTo(logManager().getLastLogId(false)) >= 0
-            && candidate.parse(request.getServerId())
-        ? candidate
-        : PeerId.emptyPeer();
-  }
-
-  /**
-   * Rejects a vote with a lower term than the candidate's, as if this member had not seen that
-   * term.
-   */
-  private static Message rejection(RequestVoteRequest request) {
-    return RequestVoteResponse.newBuilder()
-        .setTerm(Math.max(0, request.getTerm() - 1))
-        .setGranted(false)
-        .build();
-  }
-
-  /**
-   * Guarded like a vote, because the response that completes a majority makes this member vote for
-   * itself.
-   */
-  @Override
-  public void handlePreVoteResponse(PeerId peer, long term, RequestVoteResponse response) {
-    if (response.getGranted() && getLeaderId() != null) {
-      // The leader was cleared when the pre-vote began, so it has contacted this node since.
-      return;
-    }
-    if (response.getGranted() && fitness.leavesTheElectionToOthers()) {
-      return;
-    }
-    if (guard.isEmpty()) {
-      super.handlePreVoteResponse(peer, term, response);
-      return;
-    }
-    guard
-        .get()
-        .vote(
-            () -> {
-              super.handlePreVoteResponse(peer, term, response);
-              return true;
-            },
-            () -> false);
   }
 
   /**

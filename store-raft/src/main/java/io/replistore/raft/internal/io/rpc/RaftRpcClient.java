@@ -188,7 +188,10 @@ public final class RaftRpcClient implements RpcClient {
       listener = new TimedListener(listener, target);
       // The next heartbeat is only sent after the response to this one. Waiting is better than
       // retrying: connections lose nothing, so a slow member would not respond to a retry sooner.
-      timeout = isVote(request) ? electionTimeout.voteTimeout() : electionTimeout.timeout();
+      timeout =
+          request instanceof RpcRequests.RequestVoteRequest vote
+              ? electionTimeout.voteTimeout(vote.getPreVote())
+              : electionTimeout.timeout();
     } else if (request instanceof RpcRequests.InstallSnapshotRequest offer) {
       // Log only once the transfer starts: an unreachable member gets repeated offers.
       Runnable onBegun = () -> logSending(endpoint, offer);

@@ -35,6 +35,8 @@ public final class AdaptiveElectionTimeout {
   /** Small enough that one such sample, with its {@link #WEIGHT}, does not raise the timeout. */
   private static final int SAMPLE_TIMEOUTS_MAX = 2;
 
+  private static final Duration VOTE_TIMEOUT = Duration.ofHours(1);
+
   private final Ticker ticker;
   private final long configuredNanos;
   private final long heartbeatNanos;
@@ -107,11 +109,12 @@ public final class AdaptiveElectionTimeout {
   }
 
   /**
-   * How long to wait for a vote. A vote that arrives after the {@link #timeout} can still count in
-   * the next round, and measures how slow the members are.
+   * How long to wait for the response to a vote request. A vote counts until its term is decided,
+   * so only a hung disk exceeds its limit. A pre-vote that arrives after the {@link #timeout} can
+   * still count in the next round, and measures how slow the members are.
    */
-  public Duration voteTimeout() {
-    return timeout().multipliedBy(4);
+  public Duration voteTimeout(boolean isPreVote) {
+    return isPreVote ? timeout().multipliedBy(4) : VOTE_TIMEOUT;
   }
 
   /** The send timestamp to pass to {@link #onResponse}. */
