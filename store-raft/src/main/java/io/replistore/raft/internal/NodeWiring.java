@@ -118,7 +118,7 @@ record NodeWiring(
     created.guardHistory(history);
     created.guardSpace(space::admitsEntries);
     created.refreshSnapshotsBy(snapshots::refresh);
-    created.fitness().reportOwn(node.fitness()::expectedNanos);
+    created.fitness().reportOwn(() -> node.fitness().now().nanos());
     client.guardHistory(history);
     client.observeHeartbeats(
         (from, response) -> {

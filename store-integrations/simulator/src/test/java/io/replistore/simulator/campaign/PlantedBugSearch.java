@@ -91,7 +91,7 @@ class PlantedBugSearch {
   private boolean isFound(PlantedBug bug, WorkerProcess control) throws IOException {
     int seeds = 0;
     while (seeds < seedsMax) {
-      try (WorkerProcess worker = startWorker(bug)) {
+      try (WorkerProcess worker = startWorker(bug, directory)) {
         Outcome outcome;
         do {
           outcome = worker.run(CAMPAIGN, firstSeed + seeds++, MINUTES_MAX);
@@ -132,7 +132,7 @@ class PlantedBugSearch {
   }
 
   /** A worker's class path begins with that of the context class loader. */
-  private WorkerProcess startWorker(PlantedBug bug) throws IOException {
+  static WorkerProcess startWorker(PlantedBug bug, Path directory) throws IOException {
     Path classes = Files.createDirectories(directory.resolve(bug.name()));
     bug.compile(classes);
     ClassLoader usual = Thread.currentThread().getContextClassLoader();

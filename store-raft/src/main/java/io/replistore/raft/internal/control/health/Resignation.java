@@ -14,9 +14,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes an unfit leader resign if another voter is much fitter; see {@link LeaderFitness}. It asks
- * the Raft node who leads, because the rest of the member learns that from the apply thread, which
- * may be stuck.
+ * Makes an unfit leader resign if a quorum without its slowness exists; see {@link LeaderFitness}.
+ * A leader that is only slow to apply or read entries can be part of that quorum, because a
+ * follower does neither before it acknowledges an entry.
+ *
+ * <p>This class asks the Raft node who leads, because the rest of the member learns that from the
+ * apply thread, which may be stuck.
  */
 public final class Resignation {
   private static final Logger log = LoggerFactory.getLogger(Resignation.class);
@@ -56,7 +59,9 @@ public final class Resignation {
         running.successors(context.members().voters()).stream()
             .filter(voter -> voter.isFitterThan(own.nanos()) && running.hasMatched(voter.id()))
             .toList();
-    if (!fitter.isEmpty() && isResigning.compareAndSet(false, true)) {
+    int promptVoters = fitter.size() + (own.slowsAnyQuorum() ? 0 : 1);
+    boolean gains = !fitter.isEmpty() && promptVoters > context.members().voters().size() / 2;
+    if (gains && isResigning.compareAndSet(false, true)) {
       context.timing().retries().soon(() -> attempt(running, term, own, fitter));
     }
   }
@@ -66,7 +71,7 @@ public final class Resignation {
     boolean isRetry = term == attemptedTerm;
     try {
       if (!isRetry) {
-        node.fitness().onResigned(own.nanos());
+
         log.warn(
             "leader is slow; transferring leadership store={} member={} cause={} delayMillis={}",
             context.members().cluster(),

@@ -125,14 +125,14 @@ class ReportingLogStorage extends RocksDBLogStorage {
 
   @Override
   protected byte[] getValueFromRocksDB(byte[] key) throws RocksDBException {
-    listener.onBlocking(true);
+    listener.onReading(true);
     try {
       return super.getValueFromRocksDB(key);
     } catch (RocksDBException e) {
       listener.onFailure(RocksDbFailures.of(directory, e));
       throw new LogEntryCorruptedException("cannot read a Raft log entry", e);
     } finally {
-      listener.onBlocking(false);
+      listener.onReading(false);
     }
   }
 

@@ -181,7 +181,7 @@ final class VoteFile implements VoteStorage {
     if (next.term() == vote.term() && next.peer().equals(vote.peer())) {
       return true;
     }
-    listener.onBlocking(true);
+    listener.onSavingVote(true);
     try {
       DurableFiles.replace(file, next.text().getBytes(UTF_8));
       directory.note(term);
@@ -192,7 +192,7 @@ final class VoteFile implements VoteStorage {
     } catch (StorageException e) {
       fail(e);
     } finally {
-      listener.onBlocking(false);
+      listener.onSavingVote(false);
     }
     return false;
   }

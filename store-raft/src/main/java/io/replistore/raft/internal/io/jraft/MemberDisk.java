@@ -47,10 +47,11 @@ public interface MemberDisk extends ClusterIdGuard.Storage, DataMarks, AutoClose
     /** Entries were written and synced, which took {@code nanos}. */
     default void onSynced(long nanos) {}
 
-    /**
-     * The calling thread begins to read an entry or to save a vote, or has ended with any result.
-     */
-    default void onBlocking(boolean isBlocking) {}
+    /** The calling thread begins to read an entry, or has ended with any result. */
+    default void onReading(boolean isReading) {}
+
+    /** The calling thread begins to save a term or vote, or has ended with any result. */
+    default void onSavingVote(boolean isSaving) {}
   }
 
   /** The entry that represents the cluster's initial state; 0 if it started empty. */

@@ -33,7 +33,8 @@ public final class MemberNode implements Supplier<@Nullable JRaftNode>, Prober.S
   private final Predicate<MemberRemovedException> onObsolete;
   private final AtomicBoolean isRemoved = new AtomicBoolean();
   private final CompletableFuture<JRaftNode> whenStarted = new CompletableFuture<>();
-  private final DiskCalls diskCalls = new DiskCalls();
+  private final DiskCalls reads = new DiskCalls();
+  private final DiskCalls votes = new DiskCalls();
   private final LeaderFitness fitness;
   private volatile @Nullable JRaftNode started;
   private volatile SyncTimes syncTimes = SyncTimes.FAST;
@@ -45,7 +46,7 @@ public final class MemberNode implements Supplier<@Nullable JRaftNode>, Prober.S
     this.onObsolete = onObsolete;
     this.context = context;
     this.state = state;
-    fitness = new LeaderFitness(context.ticker(), this::progress, diskCalls);
+    fitness = new LeaderFitness(context.ticker(), this::progress, reads, votes);
   }
 
   public void onStarted(JRaftNode node) {
@@ -229,11 +230,20 @@ public final class MemberNode implements Supplier<@Nullable JRaftNode>, Prober.S
       }
 
       @Override
-      public void onBlocking(boolean isBlocking) {
-        if (isBlocking) {
-          diskCalls.onBegin(context.ticker().nanos());
+      public void onReading(boolean isReading) {
+        time(reads, isReading);
+      }
+
+      @Override
+      public void onSavingVote(boolean isSaving) {
+        time(votes, isSaving);
+      }
+
+      private void time(DiskCalls calls, boolean begins) {
+        if (begins) {
+          calls.onBegin(context.ticker().nanos());
         } else {
-          diskCalls.onEnd(context.ticker().nanos());
+          calls.onEnd(context.ticker().nanos());
         }
       }
     };

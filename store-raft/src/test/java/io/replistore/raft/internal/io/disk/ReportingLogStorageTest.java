@@ -371,8 +371,8 @@ class ReportingLogStorageTest {
               public void onFailure(StoreException cause) {}
 
               @Override
-              public void onBlocking(boolean isBlocking) {
-                reads.add(isBlocking);
+              public void onReading(boolean isReading) {
+                reads.add(isReading);
               }
             });
     init(storage);

@@ -4,10 +4,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
-/**
- * Times the reads of the log and the writes of the vote, including those that never return. Any
- * thread.
- */
+/** Times the disk calls of one kind, including those that never return. Any thread. */
 public final class DiskCalls {
   private final Map<Thread, Long> beganNanos = new ConcurrentHashMap<>();
   private final AtomicLong longestNanos = new AtomicLong();

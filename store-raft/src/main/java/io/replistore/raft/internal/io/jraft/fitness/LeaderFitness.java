@@ -20,19 +20,14 @@ public final class LeaderFitness {
 
   private static final long SAMPLE_NANOS = Duration.ofMillis(100).toNanos();
 
-  /** Some faults show only in a leader, and would otherwise be forgotten with the leadership. */
-  private static final long MEMORY_NANOS_MIN = Duration.ofSeconds(30).toNanos();
-
-  private static final long MEMORY_NANOS_MAX = Duration.ofMinutes(10).toNanos();
-
   /** A member that makes no progress for most of this time is sick. */
   private static final long SICK_NANOS = Duration.ofSeconds(5).toNanos();
 
   /** What keeps requests waiting. */
   public enum Cause {
     APPLY("applying entries"),
-    LOG_WRITE("writing the Raft log"),
-    DISK_CALL("reading the Raft log or saving a vote"),
+    LOG_WRITE("writing the Raft log or a vote"),
+    LOG_READ("reading the Raft log"),
     NETWORK("reaching the other voters"),
     SPACE("finding disk space");
 
@@ -62,12 +57,17 @@ public final class LeaderFitness {
     }
   }
 
-  /** A delay, and the cause that has contributed to it last. */
-  public record Finding(long nanos, Cause cause) {}
+  /**
+   * A delay, and the cause that has contributed to it last.
+   *
+   * @param slowsAnyQuorum whether this member would also delay commits and elections as a follower
+   */
+  public record Finding(long nanos, Cause cause, boolean slowsAnyQuorum) {}
 
   private final Ticker ticker;
   private final Supplier<Progress> progress;
-  private final DiskCalls calls;
+  private final DiskCalls reads;
+  private final DiskCalls votes;
 
   @GuardedBy("this")
   private final Backlog unapplied = new Backlog();
@@ -77,6 +77,10 @@ public final class LeaderFitness {
 
   @GuardedBy("this")
   private final Delay delay = new Delay();
+
+  /** Like {@link #delay}, but only the writes count, for which a quorum waits. */
+  @GuardedBy("this")
+  private final Delay writes = new Delay();
 
   /** Like {@link #delay}, but only pauses of the apply thread count, and not its backlog. */
   @GuardedBy("this")
@@ -88,18 +92,17 @@ public final class LeaderFitness {
   @GuardedBy("this")
   private long stuckSinceNanos;
 
-  private volatile Finding measured = new Finding(0, Cause.APPLY);
+  private volatile Finding measured = new Finding(0, Cause.APPLY, false);
   private volatile long sampledNanos;
   private volatile boolean isSick;
   private volatile Optional<Cause> handicap = Optional.empty();
-  private volatile long rememberedNanos;
-  private volatile long resignedNanos;
-  private volatile long memoryNanos;
 
-  public LeaderFitness(Ticker ticker, Supplier<Progress> progress, DiskCalls calls) {
+  public LeaderFitness(
+      Ticker ticker, Supplier<Progress> progress, DiskCalls reads, DiskCalls votes) {
     this.ticker = ticker;
     this.progress = progress;
-    this.calls = calls;
+    this.reads = reads;
+    this.votes = votes;
     sampledNanos = ticker.nanos();
     stuckSinceNanos = sampledNanos;
   }
@@ -108,9 +111,13 @@ public final class LeaderFitness {
   public Finding now() {
     Finding own = measured();
     Optional<Cause> other = handicap;
-    return other.isPresent() && own.nanos() < UNFIT_NANOS
-        ? new Finding(UNFIT_NANOS, other.get())
-        : own;
+    if (other.isEmpty()) {
+      return own;
+    }
+    return new Finding(
+        Math.max(own.nanos(), UNFIT_NANOS),
+        own.nanos() < UNFIT_NANOS ? other.get() : own.cause(),
+        own.slowsAnyQuorum() || other.get() == Cause.NETWORK);
   }
 
   private Finding measured() {
@@ -124,20 +131,22 @@ public final class LeaderFitness {
     long nanos = ticker.nanos();
     Progress log = progress.get();
     long apply = unapplied.ageNanos(log.applied(), log.committed(), nanos);
-    long write = unwritten.ageNanos(log.written(), log.last(), nanos);
-    long call = calls.takeLongestNanos(nanos);
-    long wait = Math.max(apply, Math.max(write, call));
+    long write =
+        Math.max(
+            unwritten.ageNanos(log.written(), log.last(), nanos), votes.takeLongestNanos(nanos));
+    long read = reads.takeLongestNanos(nanos);
+    long wait = Math.max(apply, Math.max(write, read));
     long elapsed = nanos - sampledNanos;
     long delayNanos = delay.with(wait, elapsed);
     sampledNanos = nanos;
 
-    Cause longest = wait == apply ? Cause.APPLY : wait == write ? Cause.LOG_WRITE : Cause.DISK_CALL;
+    Cause longest = wait == apply ? Cause.APPLY : wait == write ? Cause.LOG_WRITE : Cause.LOG_READ;
     Cause cause = delayNanos > measured.nanos() ? longest : measured.cause();
-    measured = new Finding(delayNanos, cause);
+    measured = new Finding(delayNanos, cause, writes.with(write, elapsed) >= Delay.LATE_NANOS);
 
     long nextStep = log.work() + (log.applied() < log.committed() ? 1 : 0);
     long paused = pause.ageNanos(log.work(), nextStep, nanos);
-    long stall = Math.max(paused, Math.max(write, call));
+    long stall = Math.max(paused, Math.max(write, read));
     long stuckNanos = stuck.with(stall, elapsed);
     if (stuckNanos < UNFIT_NANOS) {
       stuckSinceNanos = nanos;
@@ -158,32 +167,5 @@ public final class LeaderFitness {
   /** Makes this member unfit for a cause that shows in no wait yet, or ends that. */
   public void setHandicap(Optional<Cause> cause) {
     handicap = cause;
-  }
-
-  /**
-   * The delay to expect if this member became the leader. It includes the delay at a recent
-   * resignation, so that the leadership does not circle among members that are equally slow.
-   */
-  public long expectedNanos() {
-    return Math.max(now().nanos(), remembered());
-  }
-
-  private long remembered() {
-    return rememberedNanos > 0 && ticker.nanos() - resignedNanos < memoryNanos
-        ? rememberedNanos
-        : 0;
-  }
-
-  /**
-   * Remembers the delay, briefly and up to a limit, because a fault that has ended must not keep
-   * the next sick leader from resigning. Both double while the resignations recur.
-   */
-  public void onResigned(long delayNanos) {
-    long nanos = ticker.nanos();
-    boolean recurs = rememberedNanos > 0 && nanos - resignedNanos < memoryNanos + MEMORY_NANOS_MAX;
-    rememberedNanos =
-        Math.min(delayNanos, Math.max(Delay.DEBT_NANOS_MAX, recurs ? 2 * rememberedNanos : 0));
-    memoryNanos = recurs ? Math.min(2 * memoryNanos, MEMORY_NANOS_MAX) : MEMORY_NANOS_MIN;
-    resignedNanos = nanos;
   }
 }

@@ -17,12 +17,14 @@ class LeaderFitnessTest {
 
   private final ManualTicker ticker = new ManualTicker();
   private final DiskCalls reads = new DiskCalls();
+  private final DiskCalls votes = new DiskCalls();
   private long last;
   private long written;
   private long applied;
   private long steps;
   private final LeaderFitness fitness =
-      new LeaderFitness(ticker, () -> new Progress(last, written, last, applied, steps), reads);
+      new LeaderFitness(
+          ticker, () -> new Progress(last, written, last, applied, steps), reads, votes);
 
   /** Runs {@code work} and takes a sample at each heartbeat. */
   private long delayAfter(int seconds, Runnable work) {
@@ -67,7 +69,8 @@ class LeaderFitnessTest {
     reads.onBegin(ticker.nanos());
 
     assertThat(delayAfter(3, () -> {})).isGreaterThan(UNFIT_NANOS);
-    assertThat(fitness.now().cause()).isEqualTo(Cause.DISK_CALL);
+    assertThat(fitness.now().cause()).isEqualTo(Cause.LOG_READ);
+    assertThat(fitness.now().slowsAnyQuorum()).isFalse();
   }
 
   @Test
@@ -122,20 +125,22 @@ class LeaderFitnessTest {
   }
 
   @Test
-  void resignation_isReportedBrieflyAndUpToALimit_whichDoubleWhenItRecurs() {
-    long hour = Duration.ofHours(1).toNanos();
+  void applyIsSlow_slowsAQuorumOnlyOnceTheLogIsSlowToo() {
+    delayAfter(3, () -> written = ++last);
+    assertThat(fitness.now().slowsAnyQuorum()).isFalse();
 
-    fitness.onResigned(hour);
-    assertThat(fitness.now().nanos()).isZero();
-    assertThat(fitness.expectedNanos()).isEqualTo(Duration.ofSeconds(3).toNanos());
-    ticker.advance(Duration.ofSeconds(30));
-    assertThat(fitness.expectedNanos()).isZero();
+    delayAfter(1, () -> last++);
 
-    fitness.onResigned(hour);
-    ticker.advance(Duration.ofSeconds(59));
-    assertThat(fitness.expectedNanos()).isEqualTo(Duration.ofSeconds(6).toNanos());
-    ticker.advance(Duration.ofSeconds(1));
-    assertThat(fitness.expectedNanos()).isZero();
+    assertThat(fitness.now().cause()).isEqualTo(Cause.APPLY);
+    assertThat(fitness.now().slowsAnyQuorum()).isTrue();
+  }
+
+  @Test
+  void voteIsSavedSlowly_slowsAnyQuorum() {
+    votes.onBegin(ticker.nanos());
+
+    assertThat(delayAfter(3, () -> {})).isGreaterThan(UNFIT_NANOS);
+    assertThat(fitness.now().slowsAnyQuorum()).isTrue();
   }
 
   @Test
