@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.replistore.api.KeyRange;
+import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.config.ConfigView;
 import io.replistore.api.coordination.HeldLock;
@@ -14,11 +16,13 @@ import io.replistore.api.coordination.QueueHandler;
 import io.replistore.api.coordination.QueueWorker;
 import io.replistore.api.coordination.Session;
 import io.replistore.api.coordination.SharedQueue;
+import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
+import io.replistore.api.kv.TxnResult;
 import io.replistore.api.lease.Lease;
-import io.replistore.api.watch.Watcher;
 import io.replistore.core.InMemoryStore;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -27,18 +31,31 @@ class ShortSnippetsTest {
   @AutoClose private final ReplicatedStore store = InMemoryStore.create();
 
   @Test
-  void putsGetsWatchesAndLeases() {
-    Watcher watcher = store.watch().prefix("/live/", s -> s.events().forEach(System.out::println));
+  void sixOperations() {
+    // Watch
+    store.watch().prefix("/live/", signal -> signal.events().forEach(System.out::println));
 
+    // Put and get
     store.kv().put("/config/rate", "100");
-    String rate = store.kv().get("/config/rate").utf8(); // "100", on any member
+    KeyValue rate = store.kv().get("/config/rate").find().orElseThrow();
 
+    // Range
+    List<KeyValue> config = store.kv().range(KeyRange.prefix("/config/")).keyValues();
+
+    // Transaction: compare-and-swap
+    Compare unchanged = Compare.modRevision("/config/rate").isEqualTo(rate.modRevision());
+    TxnResult swap = store.txn().when(unchanged).then(Op.put("/config/rate", "200")).commit();
+    System.out.println(swap.succeeded()); // false if another writer came first
+
+    // Lease: the watch prints this put, and the key's deletion 10 s later
     Lease lease = store.leases().grant(Duration.ofSeconds(10));
-    store.kv().put("/live/a", "up", o -> o.lease(lease.id())); // deleted when the lease expires
+    store.kv().put("/live/a", "up", o -> o.lease(lease.id()));
 
-    assertEquals("100", rate);
+    assertEquals("100", rate.valueUtf8());
+    assertEquals(List.of(rate), config);
+    assertTrue(swap.succeeded());
+    assertEquals("200", store.kv().get("/config/rate").utf8());
     assertEquals(lease.id(), store.kv().get("/live/a").find().orElseThrow().lease());
-    assertFalse(watcher.isEnded());
   }
 
   @Test
