@@ -39,9 +39,15 @@ public final class ConfigurationReference {
 
   /** The first column of the tables under {@code heading} must have these names and no others. */
   public static void assertLists(String heading, Collection<String> names) throws IOException {
+    assertLists(PAGE, heading, names);
+  }
+
+  /** Works like {@link #assertLists(String, Collection)}, for another page of the manual. */
+  public static void assertLists(String page, String heading, Collection<String> names)
+      throws IOException {
     String nextHeading = "#{1," + heading.indexOf(' ') + "} .*";
     List<String> documented =
-        Files.readAllLines(ROOT.resolve(PAGE)).stream()
+        Files.readAllLines(ROOT.resolve(page)).stream()
             .dropWhile(line -> !line.equals(heading))
             .skip(1)
             .takeWhile(line -> !line.matches(nextHeading))
@@ -51,7 +57,7 @@ public final class ConfigurationReference {
             .toList();
 
     assertThat(documented)
-        .as("the rows under \"%s\" in %s", heading, PAGE)
+        .as("the rows under \"%s\" in %s", heading, page)
         .isNotEmpty()
         .hasSameElementsAs(names);
   }

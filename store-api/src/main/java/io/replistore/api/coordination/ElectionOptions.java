@@ -32,7 +32,11 @@ public record ElectionOptions(Duration handOverTimeout) {
     }
   }
 
-  /** Sets the hand-over timeout. */
+  /**
+   * Sets the hand-over timeout.
+   *
+   * <p>For a {@code LeaderWorker}, the default is 30 s, and it limits the wait for the handler.
+   */
   public ElectionOptions handOverTimeout(Duration timeout) {
     return new ElectionOptions(timeout);
   }

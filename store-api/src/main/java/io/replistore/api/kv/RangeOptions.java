@@ -94,7 +94,11 @@ public record RangeOptions(
     return with(read.timeout(timeout));
   }
 
-  /** Makes the read return the entries in this order. */
+  /**
+   * Makes the read return the entries in this order.
+   *
+   * <p>Ties are in key order.
+   */
   public RangeOptions sort(Sort changed) {
     return new RangeOptions(read, changed, limit, filter, projection);
   }

@@ -52,7 +52,11 @@ public record TopicOptions(int messagesMax, Optional<Duration> keepFor) {
     return new TopicOptions(messages, keepFor);
   }
 
-  /** Keeps messages for {@code time}. */
+  /**
+   * Keeps messages for {@code time}.
+   *
+   * <p>Ages survive restarts. Expired messages are removed by the next publish.
+   */
   public TopicOptions keepFor(Duration time) {
     return new TopicOptions(messagesMax, Optional.of(time));
   }

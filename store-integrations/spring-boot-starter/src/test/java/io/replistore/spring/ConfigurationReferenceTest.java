@@ -11,7 +11,7 @@ class ConfigurationReferenceTest {
   @Test
   void properties_areDocumented() throws IOException {
     ConfigurationReference.assertLists(
-        "## Spring Boot properties", properties("replistore", ReplistoreProperties.class).toList());
+        "## Properties", properties("replistore", ReplistoreProperties.class).toList());
   }
 
   private static Stream<String> properties(String name, Class<?> type) {

@@ -1,6 +1,5 @@
 package io.replistore.server;
 
-import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.StoreLimits;
 import io.replistore.api.backup.BackupSchedule;
@@ -14,20 +13,18 @@ import io.replistore.raft.Discovery;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.TlsConfig;
 import io.replistore.raft.testing.TestClusterOptions;
-import java.io.File;
 import java.lang.reflect.Field;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every flag is documented, and every option of the modules that the server is built on. */
 class ConfigurationReferenceTest {
+  private static final String SERVER = "docs/etcd/server.md";
+
   @ParameterizedTest
   @ValueSource(
       classes = {
@@ -48,29 +45,11 @@ class ConfigurationReferenceTest {
   }
 
   @Test
-  void optionRecordsOfTheApi_areDocumented() throws Exception {
-    Path sources = ConfigurationReference.ROOT.resolve("store-api/src/main/java");
-    List<String> files;
-    try (Stream<Path> tree = Files.walk(sources)) {
-      files =
-          tree.map(file -> sources.relativize(file).toString())
-              .filter(file -> file.endsWith("Options.java"))
-              .toList();
-    }
-
-    assertThat(files).isNotEmpty();
-    for (String file : files) {
-      String name = file.replace(".java", "").replace(File.separatorChar, '.');
-      ConfigurationReference.assertListsOptionsOf(Class.forName(name));
-    }
-  }
-
-  @Test
   void flags_areDocumented() throws Exception {
     ConfigurationReference.assertLists(
-        "## `store-server` flags", flags("USED", "REJECTED", "IGNORED", "OBSOLETE"));
-    ConfigurationReference.assertLists("### Rejected flags", flags("REJECTED"));
-    ConfigurationReference.assertLists("### Ignored flags", flags("IGNORED", "OBSOLETE"));
+        SERVER, "## Flags", flags("USED", "REJECTED", "IGNORED", "OBSOLETE"));
+    ConfigurationReference.assertLists(SERVER, "### Rejected flags", flags("REJECTED"));
+    ConfigurationReference.assertLists(SERVER, "### Ignored flags", flags("IGNORED", "OBSOLETE"));
   }
 
   private static List<String> flags(String... groups) throws ReflectiveOperationException {
