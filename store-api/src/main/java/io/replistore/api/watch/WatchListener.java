@@ -13,7 +13,8 @@ package io.replistore.api.watch;
  *       call that takes more than 5 seconds is logged. If a watcher falls so far behind that its
  *       next changes are compacted, it receives {@link WatchSignal.Compacted}.
  *   <li>Exceptions: an exception ends the watcher. Its last signal is then {@link
- *       WatchSignal.Closed} with that exception as the cause.
+ *       WatchSignal.Closed} with that exception as the cause. An exception from the last signal
+ *       itself is only logged.
  *   <li>Last call: exactly one {@link WatchSignal.Compacted} or {@link WatchSignal.Closed}.
  * </ul>
  *

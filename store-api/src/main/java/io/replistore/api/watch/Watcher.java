@@ -23,7 +23,7 @@ public interface Watcher extends AutoCloseable {
    * Pauses delivery until {@link #resume}. This provides backpressure for a listener that must not
    * block. A signal that is already in flight still arrives. Changes made in the meantime are
    * delivered later, from the history if necessary; if they have been compacted by then, the
-   * watcher receives {@link WatchSignal.Compacted} after it is resumed. The last signal is
+   * watcher may receive {@link WatchSignal.Compacted} after it is resumed. The last signal is
    * delivered even while the watcher is suspended. If the store does not support suspension,
    * delivery continues.
    *

@@ -6,11 +6,13 @@ import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
+import io.replistore.api.StoreLimits;
 import io.replistore.api.config.ConfigView;
 import io.replistore.api.coordination.FencedLock;
 import io.replistore.api.coordination.HeldLock;
 import io.replistore.api.error.EmptyKeyException;
 import io.replistore.api.error.IndeterminateException;
+import io.replistore.api.error.ResponseTooLargeException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.kv.Op;
 import io.replistore.core.CapturedOutput;
@@ -102,7 +104,7 @@ class GuideTest {
   @Test
   void keyValue_printsWhatTheCommentsState() {
     assertThat(String.join(" ", CapturedOutput.ofMain(KeyValueGuide::main)))
-        .isEqualTo("100 false /users/ann /users/bob true 3 2 1 2 admin 200 7 7");
+        .isEqualTo("100 false /users/ann /users/bob true 3 2 /users/eve 1 2 admin 200 7 7");
   }
 
   @Test
@@ -156,6 +158,22 @@ class GuideTest {
   }
 
   @Test
+  void configCache_reloadFails_reportsTheFailure() {
+    StoreLimits limits = StoreLimits.builder().responseBytesMax(2 << 20).build();
+    try (ReplicatedStore store = InMemoryStore.create(o -> o.limits(limits))) {
+      for (int i = 0; i < 3; i++) {
+        store.kv().put("/config/" + i, "x".repeat(1 << 20));
+      }
+      store.kv().compact(store.status().revision());
+
+      ConfigCache cache = ConfigCache.resume(store, Map.of(), Revision.ZERO);
+
+      await().until(() -> cache.failure().isPresent());
+      assertThat(cache.failure()).containsInstanceOf(ResponseTooLargeException.class);
+    }
+  }
+
+  @Test
   void leases_expireUnlessRenewed() {
     assertThat(CapturedOutput.ofMain(LeasesGuide::main))
         .containsExactly(
@@ -196,14 +214,29 @@ class GuideTest {
     Supplier<String> request =
         () -> {
           throw switch (attempts.incrementAndGet()) {
-            case 1 -> new UnavailableException("no leader");
-            case 2 -> new IndeterminateException("timed out");
+            case 1, 2 -> new UnavailableException("no leader");
             default -> new EmptyKeyException();
           };
         };
 
     assertThatThrownBy(() -> ErrorsGuide.retry(request)).isInstanceOf(EmptyKeyException.class);
     assertThat(attempts).hasValue(3);
+  }
+
+  @Test
+  void retry_afterAnUnknownOutcome_neverReportsThatNothingWasApplied() {
+    IndeterminateException unknown = new IndeterminateException("timed out");
+    for (RuntimeException later :
+        List.of(new UnavailableException("no leader"), new EmptyKeyException())) {
+      AtomicInteger attempts = new AtomicInteger();
+      Supplier<String> request =
+          () -> {
+            throw attempts.incrementAndGet() == 1 ? unknown : later;
+          };
+
+      assertThatThrownBy(() -> ErrorsGuide.retry(request)).isSameAs(unknown);
+      assertThat(attempts).hasValueGreaterThan(1);
+    }
   }
 
   @Test

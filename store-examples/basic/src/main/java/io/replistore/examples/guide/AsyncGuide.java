@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
-/** The snippets of asynchronous calls in docs/guide/errors.md. */
+/** The snippets of docs/guide/async.md. */
 public final class AsyncGuide {
   private AsyncGuide() {}
 

@@ -1,5 +1,7 @@
 package io.replistore.examples.guide;
 
+import static io.replistore.examples.guide.ErrorsGuide.retry;
+
 import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
@@ -8,7 +10,9 @@ import io.replistore.api.watch.Event;
 import io.replistore.api.watch.WatchHandler;
 import io.replistore.api.watch.WatchSignal;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /** A cache of one prefix that resumes from a checkpoint and reloads after a compaction. */
 public final class ConfigCache implements WatchHandler {
@@ -17,6 +21,7 @@ public final class ConfigCache implements WatchHandler {
   private final ReplicatedStore store;
   private volatile Map<String, String> values;
   private volatile Revision next;
+  private volatile @Nullable Throwable failure;
 
   private ConfigCache(ReplicatedStore store, Map<String, String> values, Revision next) {
     this.store = store;
@@ -50,20 +55,29 @@ public final class ConfigCache implements WatchHandler {
 
   @Override
   public void onCompacted(WatchSignal.Compacted signal) {
-    // Events were lost, possibly deletes, so replace the whole cache.
-    RangeResult snapshot = store.kv().range(CONFIG, o -> o.serializable());
-    Map<String, String> reloaded = new ConcurrentHashMap<>();
-    snapshot.keyValues().forEach(entry -> reloaded.put(entry.keyUtf8(), entry.valueUtf8()));
-    values = reloaded;
-    next = snapshot.revision().next();
-    watch();
+    try {
+      // Events were lost, possibly deletes, so replace the whole cache.
+      RangeResult snapshot = retry(() -> store.kv().range(CONFIG, o -> o.serializable()));
+      Map<String, String> reloaded = new ConcurrentHashMap<>();
+      snapshot.keyValues().forEach(entry -> reloaded.put(entry.keyUtf8(), entry.valueUtf8()));
+      values = reloaded;
+      next = snapshot.revision().next();
+      watch();
+    } catch (RuntimeException | InterruptedException e) {
+      failure = e; // Compacted is the last signal, so onClosed is not called
+    }
   }
 
   @Override
   public void onClosed(WatchSignal.Closed signal) {
     if (!signal.isOrderly()) {
-      System.err.println("the cache is no longer updated: " + signal.cause());
+      failure = signal.cause();
     }
+  }
+
+  /** Why the cache is no longer updated; empty while it is. Report this in a health check. */
+  public Optional<Throwable> failure() {
+    return Optional.ofNullable(failure);
   }
 
   /** A copy of the cached values. */

@@ -3,6 +3,7 @@ package io.replistore.examples.guide;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.RequestException;
+import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
@@ -54,12 +55,18 @@ public final class ErrorsGuide {
 
   /** Retries an idempotent request with exponential backoff and jitter. */
   public static <T> T retry(Supplier<T> idempotentRequest) throws InterruptedException {
+    StoreException unknownOutcome = null;
     for (int attempt = 1; ; attempt++) {
       try {
         return idempotentRequest.get();
-      } catch (UnavailableException | IndeterminateException e) {
-        if (attempt == ATTEMPTS_MAX) {
-          throw e;
+      } catch (StoreException e) {
+        if (e instanceof IndeterminateException) {
+          unknownOutcome = e;
+        }
+        boolean retriable =
+            e instanceof UnavailableException || e instanceof IndeterminateException;
+        if (!retriable || attempt == ATTEMPTS_MAX) {
+          throw unknownOutcome != null ? unknownOutcome : e;
         }
         Thread.sleep(ThreadLocalRandom.current().nextLong(50L << attempt));
       }

@@ -9,6 +9,7 @@ import io.replistore.api.kv.DeleteResult;
 import io.replistore.api.kv.GetResult;
 import io.replistore.api.kv.RangeResult;
 import io.replistore.core.InMemoryStore;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /** The snippets of docs/guide/key-value.md. */
@@ -54,6 +55,17 @@ public final class KeyValueGuide {
   private static void paginate(ReplicatedStore store) {
     Stream<KeyValue> users = store.kv().stream(KeyRange.prefix("/users/"));
     System.out.println(users.filter(user -> user.valueUtf8().equals("viewer")).count()); // 2
+
+    KeyRange all = KeyRange.prefix("/users/");
+    RangeResult page = store.kv().range(all, o -> o.limit(2));
+    Revision revision = page.revision(); // all pages are from this revision
+    while (page.more()) {
+      Bytes last = page.keyValues().get(page.keyValues().size() - 1).key();
+      Bytes next = last.concat(Bytes.of((byte) 0));
+      KeyRange rest = KeyRange.closedOpen(next, Objects.requireNonNull(all.endExclusive()));
+      page = store.kv().range(rest, o -> o.limit(2).atRevision(revision));
+      System.out.println(page.keyValues().get(0).keyUtf8()); // /users/eve
+    }
   }
 
   private static void delete(ReplicatedStore store) {

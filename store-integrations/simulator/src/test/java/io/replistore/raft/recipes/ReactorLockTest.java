@@ -16,7 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Mono;
 
-/** What docs/guide/errors.md says about Reactor's {@code timeout}. */
+/** What docs/guide/async.md says about Reactor's {@code timeout}. */
 class ReactorLockTest {
   private static final Duration LONG = Duration.ofMinutes(1);
   private static final Duration SHORT = Duration.ofMillis(50);
