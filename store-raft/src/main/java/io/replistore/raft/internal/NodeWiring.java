@@ -116,7 +116,7 @@ record NodeWiring(
             created::currentTerm,
             listener::onFailure);
     created.guardHistory(history);
-    created.guardSpace(space::admitsEntries);
+    created.guardSpace(space::admitsEntries, space::onEntries);
     created.refreshSnapshotsBy(snapshots::refresh);
     created.fitness().reportOwn(() -> node.fitness().now().nanos());
     client.guardHistory(history);

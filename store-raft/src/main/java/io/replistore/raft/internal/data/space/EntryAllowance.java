@@ -46,17 +46,16 @@ final class EntryAllowance {
   }
 
   /**
-   * Counts entries of {@code bytes} if they are within {@code allowedBytes}. A request of any size
-   * is accepted while too little of the allowance is used to cause a measurement.
+   * Whether entries of {@code bytes} are within {@code allowedBytes}. A request of any size is
+   * accepted while too little of the allowance is used to cause a measurement.
    */
-  boolean take(long bytes, long allowedBytes) {
+  boolean fits(long bytes, long allowedBytes) {
     long used = Math.max(0, acceptedBytes.get() - Math.min(measuredBytes, renewedBytes));
-    boolean fits =
-        used < allowedBytes / Space.MEASUREMENTS_PER_ALLOWANCE || used + bytes <= allowedBytes;
-    if (fits) {
-      acceptedBytes.addAndGet(bytes);
-    }
-    return fits;
+    return used < allowedBytes / Space.MEASUREMENTS_PER_ALLOWANCE || used + bytes <= allowedBytes;
+  }
+
+  void take(long bytes) {
+    acceptedBytes.addAndGet(bytes);
   }
 
   /** The entries that the last measurement reflects no longer count. */

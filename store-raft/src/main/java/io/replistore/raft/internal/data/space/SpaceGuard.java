@@ -139,12 +139,17 @@ public final class SpaceGuard {
     SpacePlan own = plan;
     Optional<SpacePlan.MissedLog> missed = missedLog(own);
     boolean isAdmitted =
-        allowance.take(bytes, own.allowanceBytes(missed, exchange.blockingVoter().isPresent()));
+        allowance.fits(bytes, own.allowanceBytes(missed, exchange.blockingVoter().isPresent()));
     hasRejectedEntries = !isAdmitted;
     if (!isAdmitted && !own.needsSnapshot(missed)) {
       measure.run();
     }
     return isAdmitted;
+  }
+
+  /** Counts entries that were admitted and have arrived. */
+  public void onEntries(long bytes) {
+    allowance.take(bytes);
   }
 
   private Optional<SpacePlan.MissedLog> missedLog(SpacePlan own) {

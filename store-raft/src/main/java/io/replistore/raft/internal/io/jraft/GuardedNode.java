@@ -13,6 +13,7 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.error.RaftException;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequestClosure;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
+import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.ErrorResponse;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotRequest;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotResponse;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexRequest;
@@ -27,11 +28,14 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.util.ThreadId;
 import io.replistore.raft.shaded.protobuf.Message;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** A jraft node with stricter rules for appends, transfers and linearizable reads. */
 public final class GuardedNode extends VotingNode {
@@ -44,6 +48,7 @@ public final class GuardedNode extends VotingNode {
           index -> logManager().getTerm(index),
           this::committedIndex,
           index -> ballotBox().setLastCommittedIndex(index));
+  private final RejectedAppend rejected = new RejectedAppend();
   private final LeaderLease lease;
   private final ThreadFailures failures = ThreadFailures.current();
   private final AdaptiveElectionTimeout electionTimeout;
@@ -53,6 +58,7 @@ public final class GuardedNode extends VotingNode {
   private volatile Runnable onSnapshotInstalled = () -> {};
   private volatile Optional<HistoryGuard> history = Optional.empty();
   private volatile LongPredicate hasSpace = bytes -> true;
+  private volatile LongConsumer takeSpace = bytes -> {};
   private volatile Supplier<Future<?>> snapshotRefresh = super::refreshSnapshot;
 
   /**
@@ -157,10 +163,11 @@ public final class GuardedNode extends VotingNode {
 
   /**
    * Rejects entries while {@code fits} is false for their size. The leader then retries, as with a
-   * busy member.
+   * busy member. {@code take} gets the size of the other entries.
    */
-  public void guardSpace(LongPredicate fits) {
+  public void guardSpace(LongPredicate fits, LongConsumer take) {
     hasSpace = fits;
+    takeSpace = take;
   }
 
   /** {@code refresh} starts a snapshot if the last one is outdated, without blocking. */
@@ -201,7 +208,8 @@ public final class GuardedNode extends VotingNode {
   }
 
   @Override
-  public Message handleAppendEntriesRequest(AppendEntriesRequest request, RpcRequestClosure done) {
+  public @Nullable Message handleAppendEntriesRequest(
+      AppendEntriesRequest request, RpcRequestClosure done) {
     if (history.isPresent() && !history.get().admits(request)) {
       return diverged(AppendEntriesResponse.getDefaultInstance());
     }
@@ -209,18 +217,12 @@ public final class GuardedNode extends VotingNode {
       electionTimeout.onHeartbeat(request.getTerm());
     }
     if (request.getEntriesCount() > 0) {
-      boolean lacksSpace = extendsLog(request) && !hasSpace.test(request.getData().size());
-      evictEntriesIfStuck(lacksSpace);
-      if (lacksSpace) {
-        return RpcFactoryHelper.responseFactory()
-            .newResponse(
-                AppendEntriesResponse.getDefaultInstance(),
-                RaftError.EBUSY,
-                "The log does not fit.");
-      }
-      Message rejection = super.handleAppendEntriesRequest(request, new Acknowledgement(done));
+      Message rejection = append(request, done);
       if (rejection == null) {
         received.onAccepted(request);
+        rejected.onAccepted();
+      } else if (isBusy(rejection)) {
+        rejected.onRejected(request);
       }
       return rejection;
     }
@@ -228,7 +230,46 @@ public final class GuardedNode extends VotingNode {
       // A commit notice can overtake its entry, if another thread was still sending that.
       received.expect(new CommitPoint(request.getCommittedIndex(), request.getTerm()));
     }
-    return fitness().addOwn(respondWithoutEntries(request, done));
+    Message response = respondWithoutEntries(request, done);
+    return !isHeartbeat(request) && isConfirmation(response) && wouldRejectResend(request)
+        ? busy()
+        : fitness().addOwn(response);
+  }
+
+  /** Returns the rejection, or null if {@code done} gets the response. */
+  private @Nullable Message append(AppendEntriesRequest request, RpcRequestClosure done) {
+    long bytes = request.getData().size();
+    boolean needsSpace = extendsLog(request);
+    boolean lacksSpace = needsSpace && !hasSpace.test(bytes);
+    evictEntriesIfStuck(lacksSpace);
+    if (lacksSpace) {
+      return busy();
+    }
+    if (needsSpace) {
+      takeSpace.accept(bytes);
+    }
+    return super.handleAppendEntriesRequest(request, new Acknowledgement(done));
+  }
+
+  private boolean wouldRejectResend(AppendEntriesRequest probe) {
+    OptionalLong bytes = rejected.onProbe(probe);
+    if (bytes.isEmpty()) {
+      return false;
+    }
+    boolean lacksSpace = !hasSpace.test(bytes.getAsLong());
+    evictEntriesIfStuck(lacksSpace);
+    return lacksSpace || !logManager().hasAvailableCapacityToAppendEntries(1);
+  }
+
+  private static Message busy() {
+    return RpcFactoryHelper.responseFactory()
+        .newResponse(
+            AppendEntriesResponse.getDefaultInstance(), RaftError.EBUSY, "The log does not fit.");
+  }
+
+  private static boolean isBusy(Message reply) {
+    return reply instanceof ErrorResponse error
+        && error.getErrorCode() == RaftError.EBUSY.getNumber();
   }
 
   private Message respondWithoutEntries(AppendEntriesRequest request, RpcRequestClosure done) {

@@ -77,12 +77,12 @@ class EntryAllowanceTest {
   @Test
   void requestAboveTheLimit_onceLittleIsUnmeasured_isAdmitted() {
     accept(50 * MIB);
-    assertThat(allowance.take(200 * MIB, ALLOWED)).isFalse();
+    assertThat(allowance.fits(200 * MIB, ALLOWED)).isFalse();
 
     measure();
     accept(MIB);
 
-    assertThat(allowance.take(200 * MIB, ALLOWED)).isTrue();
+    accept(200 * MIB);
   }
 
   @Test
@@ -97,11 +97,12 @@ class EntryAllowanceTest {
 
   @Test
   void noAllowance_admitsNoEntry() {
-    assertThat(allowance.take(1, 0)).isFalse();
+    assertThat(allowance.fits(1, 0)).isFalse();
   }
 
   private void accept(long bytes) {
-    assertThat(allowance.take(bytes, ALLOWED)).isTrue();
+    assertThat(allowance.fits(bytes, ALLOWED)).isTrue();
+    allowance.take(bytes);
   }
 
   private void measure() {
@@ -111,7 +112,7 @@ class EntryAllowanceTest {
   }
 
   private void assertRoomFor(long bytes) {
-    assertThat(allowance.take(bytes + 1, ALLOWED)).isFalse();
-    assertThat(allowance.take(bytes, ALLOWED)).isTrue();
+    assertThat(allowance.fits(bytes + 1, ALLOWED)).isFalse();
+    accept(bytes);
   }
 }
