@@ -1,5 +1,7 @@
 package io.replistore.api.internal;
 
+import java.time.Duration;
+
 /**
  * The phrases in a member's health on which the list of problems and {@code ctl} depend. The public
  * records and the probes have no field for these facts.
@@ -14,6 +16,12 @@ public final class HealthReasons {
   public static final String REJECTED = "the member and a voter reject each other";
   public static final String DISCONNECTED =
       "there is a leader, but the member has no working connection to it";
+
+  /** A shorter absence is normal during a deployment. The alert for readiness waits as long. */
+  public static final Duration RESTART_MAX = Duration.ofMinutes(5);
+
+  /** Ends the error of a member that has returned only briefly for {@link #RESTART_MAX}. */
+  public static final String CRASH_LOOP = "; the member keeps failing, as in a crash loop";
 
   private HealthReasons() {}
 

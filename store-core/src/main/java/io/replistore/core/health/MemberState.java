@@ -106,6 +106,11 @@ public enum MemberState {
     return isReady;
   }
 
+  /** Whether this state proves that the member leads, or has a leader that responds. */
+  public boolean hasLeader() {
+    return required.contains(HAS_LEADER);
+  }
+
   /** How the cluster's health lists such a member. A missing leader is reported separately. */
   public Condition condition() {
     return condition;

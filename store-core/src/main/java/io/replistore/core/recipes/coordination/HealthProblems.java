@@ -15,7 +15,6 @@ import io.replistore.api.internal.HealthReasons;
 import io.replistore.api.internal.MemberStates;
 import io.replistore.api.internal.MessageText;
 import io.replistore.api.internal.SensitiveFields;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -43,9 +42,6 @@ record HealthProblems(
     String blocked,
     boolean readsAllKeys,
     Optional<ClusterHealth> cluster) {
-  /** A shorter absence is normal during a deployment. The alert for readiness waits as long. */
-  private static final Duration RESTART_MAX = Duration.ofMinutes(5);
-
   private static final Set<String> STARTING =
       Set.of(
           MemberStates.JOINING,
@@ -144,17 +140,21 @@ record HealthProblems(
                 .lastContact()
                 .map(age -> "; its last response was " + MessageText.age(age) + " ago")
                 .orElse("");
-        // A learner that has never responded has usually just been added.
-        boolean isLasting =
-            health
-                .lastContact()
-                .map(age -> age.compareTo(RESTART_MAX) >= 0)
-                .orElse(health.member().voter());
-        yield problem("MEMBER_DOWN", isLasting, name + " is unreachable" + since + error);
+        yield problem(
+            "MEMBER_DOWN", isLastingAbsence(health), name + " is unreachable" + since + error);
       }
       case STALLED -> problem("MEMBER_BEHIND", true, name + " is stalled" + lag);
       case LAGGING, HEALTHY -> problem("MEMBER_BEHIND", false, name + " has not caught up" + lag);
     };
+  }
+
+  /** A learner that has never responded has usually just been added. */
+  private static boolean isLastingAbsence(MemberHealth health) {
+    return health.lastError().filter(error -> error.endsWith(HealthReasons.CRASH_LOOP)).isPresent()
+        || health
+            .lastContact()
+            .map(age -> age.compareTo(HealthReasons.RESTART_MAX) >= 0)
+            .orElse(health.member().voter());
   }
 
   /** Adds one problem per alarm. That of {@code explained} gets this member's reason. */
@@ -186,11 +186,13 @@ record HealthProblems(
         || health.lastError().filter(HealthReasons::isOwnReport).isPresent();
   }
 
+  /** A disconnected member may know of the leader only through a follower. */
   private boolean anotherLeads() {
-    return others()
-        .filter(HealthProblems::hasCurrentReport)
-        .flatMap(one -> one.report().stream())
-        .anyMatch(report -> report.role() == Role.LEADER);
+    return local.state().equals(MemberStates.DISCONNECTED)
+        || others()
+            .filter(HealthProblems::hasCurrentReport)
+            .flatMap(one -> one.report().stream())
+            .anyMatch(report -> report.role() == Role.LEADER);
   }
 
   private List<MemberId> raisers(Alarm alarm) {

@@ -7,6 +7,7 @@ import io.replistore.core.members.ClusterVersion.Feature;
 import io.replistore.raft.internal.common.wire.MemberSettings;
 import io.replistore.raft.internal.common.wire.MessageHeader;
 import io.replistore.raft.internal.common.wire.ReportResponse;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
@@ -50,12 +51,14 @@ public record Peer(
    *
    * @param response its last response, which may be to an earlier request
    * @param error why the last request failed; null if it succeeded
+   * @param outage its latest series of failed requests
    */
   record Poll(
       @Nullable ReportResponse response,
       long respondedNanos,
       @Nullable String error,
-      LatePolls late) {}
+      LatePolls late,
+      @Nullable Outage outage) {}
 
   /**
    * An announcement.
@@ -71,8 +74,21 @@ public record Peer(
   }
 
   Peer withResponse(ReportResponse response, long sentNanos, long now) {
-    return with(
-        new Poll(response, now, null, late().with(now - sentNanos, error().isPresent(), now)));
+    LatePolls late = late().with(now - sentNanos, error().isPresent(), now);
+    return with(new Poll(response, now, null, late, outage().orElse(null)));
+  }
+
+  private Optional<Outage> outage() {
+    return Optional.ofNullable(poll).map(Poll::outage);
+  }
+
+  /** Whether its latest outage has lasted for {@code duration}, with responses in between. */
+  public boolean keepsFailingFor(Duration duration) {
+    return lastReport().isPresent()
+        && outage()
+            .filter(
+                last -> last.includes(reportedNanos()) && last.length().compareTo(duration) >= 0)
+            .isPresent();
   }
 
   private LatePolls late() {
@@ -89,8 +105,10 @@ public record Peer(
   }
 
   /** Keeps the last response. */
-  Peer withFailedPoll(String error) {
-    return with(new Poll(poll == null ? null : poll.response(), reportedNanos(), error, late()));
+  Peer withFailedPoll(String error, long now) {
+    ReportResponse last = poll == null ? null : poll.response();
+    Outage outage = outage().map(known -> known.withFailure(now)).orElse(new Outage(now, now));
+    return with(new Poll(last, reportedNanos(), error, late(), outage));
   }
 
   Peer with(Announcement next) {

@@ -148,14 +148,14 @@ public final class Prober {
 
   private Optional<MemberReport> record(
       MemberId id, long sentNanos, ReportResponse response, @Nullable Throwable error) {
+    long now = context.ticker().nanos();
     if (error != null) {
       Throwable failure = Futures.cause(error);
       Throwable cause = failure instanceof PeerCalls.NotSentException ? failure.getCause() : null;
       String reason = StoreException.describe(cause == null ? failure : cause);
-      known.update(peers -> peers.with(id, peer -> peer.withFailedPoll(reason)));
+      known.update(peers -> peers.with(id, peer -> peer.withFailedPoll(reason, now)));
       return Optional.empty();
     }
-    long now = context.ticker().nanos();
     known.update(peers -> peers.with(id, peer -> peer.withResponse(response, sentNanos, now)));
     if (response.isRequesterReplaced()) {
       self.onReplaced();

@@ -10,6 +10,7 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.MemberReport;
 import io.replistore.api.error.MemberRemovedException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.HealthReasons;
 import io.replistore.core.health.HealthSnapshot;
 import io.replistore.core.health.MemberState;
 import io.replistore.raft.internal.common.context.LeaderTracker;
@@ -220,8 +221,14 @@ public final class HealthView {
         condition(member, peer),
         report.map(this::lag).orElse(0L),
         report.map(any -> since(peer.reportedNanos())),
-        peer.error().or(() -> peer.memberState().flatMap(HealthView::connectionError)),
+        pollError(peer).or(() -> peer.memberState().flatMap(HealthView::connectionError)),
         report);
+  }
+
+  /** The last contact with a member in a crash loop is always recent. */
+  private static Optional<String> pollError(Peer peer) {
+    String remark = peer.keepsFailingFor(HealthReasons.RESTART_MAX) ? HealthReasons.CRASH_LOOP : "";
+    return peer.error().map(error -> error + remark);
   }
 
   private static Optional<String> connectionError(MemberState state) {

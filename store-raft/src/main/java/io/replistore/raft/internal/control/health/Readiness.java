@@ -19,6 +19,7 @@ import io.replistore.raft.internal.common.context.MemberClock;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.peers.KnownPeers;
+import io.replistore.raft.internal.common.peers.Peer;
 import io.replistore.raft.internal.common.peers.Prober;
 import java.time.Duration;
 import java.util.Collections;
@@ -255,17 +256,22 @@ public final class Readiness {
     } else {
       progress.reset();
     }
-    boolean anotherLeads =
-        members.others().stream()
-            .flatMap(id -> peers.get(id).report().stream())
-            .anyMatch(report -> report.role() == Role.LEADER);
-    boolean isOutOfReach = knowsLeader || anotherLeads;
+    boolean isOutOfReach =
+        knowsLeader || members.others().stream().anyMatch(id -> showsLeader(id, lasting));
     boolean isConnecting = isOutOfReach && isStarting() && !sources.isRejected();
     add(facts, Fact.NOT_ADMITTED, sources.isWaiting() || !members.isServing() || isConnecting);
     add(facts, Fact.HANDSHAKE_FAILS, sources.isRejected());
     add(facts, Fact.LEADER_OUT_OF_REACH, isOutOfReach);
     add(facts, Fact.QUORUM_RESPONDS, sources.withData().size() > members.voters().size() / 2);
     add(facts, Fact.VOTERS_NOT_STARTED, mayBlockStartOfVoters(lasting));
+  }
+
+  /** Early in a failover, another follower may not have noticed the loss of the leader yet. */
+  private boolean showsLeader(MemberId other, Duration withoutLeader) {
+    Peer peer = peers.get(other);
+    return peer.report().filter(report -> report.role() == Role.LEADER).isPresent()
+        || (withoutLeader.compareTo(grace) >= 0
+            && peer.memberState().filter(MemberState::hasLeader).isPresent());
   }
 
   /** After a start, the connections to and from the leader take a moment, which is no fault. */

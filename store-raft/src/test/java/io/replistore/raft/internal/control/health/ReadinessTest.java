@@ -336,6 +336,25 @@ class ReadinessTest {
     assertStateAfter(3_600, DISCONNECTED);
   }
 
+  @Test
+  void state_onlyAnotherFollowerReachesTheLeader_isDisconnectedUntilThatLosesItToo() {
+    own.withData = Set.of(A, C);
+    timesOut(A);
+    followerReports(C, SERVING);
+    assertStateAfter(9, ELECTING);
+    assertStateAfter(1, DISCONNECTED);
+
+    followerReports(C, DISCONNECTED);
+    assertState(ELECTING);
+  }
+
+  private void followerReports(MemberId id, MemberState state) {
+    responds(
+        id,
+        new ReportResponse(
+            FakeHealth.report(Role.FOLLOWER, 5, 0), false, false, Optional.of(state)));
+  }
+
   /** Starting more members would not help, and stopping one could destroy the last copy. */
   @Test
   void state_allVotersRespondWithoutALeader_isNeverReady() {
