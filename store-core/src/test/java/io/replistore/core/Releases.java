@@ -39,9 +39,7 @@ public final class Releases {
   public static URL record(String name) {
     return Objects.requireNonNull(
         Releases.class.getResource("/released/" + name),
-        "released/"
-            + name
-            + " is missing; docs/reference/compatibility.md states how to create it");
+        "released/" + name + " is missing; CONTRIBUTING.md states how to create it");
   }
 
   /** Tests run in their module's directory, and modules are at different depths. */

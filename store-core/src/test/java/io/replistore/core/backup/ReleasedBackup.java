@@ -24,10 +24,7 @@ import java.util.Random;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/**
- * Writes the backup fixture that later releases are tested against. See
- * docs/reference/compatibility.md.
- */
+/** Writes the backup fixture that later releases are tested against. See CONTRIBUTING.md. */
 final class ReleasedBackup {
   private static final Duration MINUTE = Duration.ofMinutes(1);
 

@@ -23,9 +23,6 @@ class DocumentedTypesTest {
   private static final String FOREIGN_NAMES =
       "store-examples/basic/src/test/resources/foreign-names.txt";
 
-  /** Also lists, for maintainers, the tests that check the records of a release. */
-  private static final Path COMPATIBILITY = ROOT.resolve("docs/reference/compatibility.md");
-
   /** CamelCase, except in paths, JVM flags, chained calls, file names and settings. */
   private static final Pattern TYPE_NAME =
       Pattern.compile("(?<![\\w/$:+=\"-]|: |\\)\\.)([A-Z][A-Z0-9]*[a-z]\\w*+)(?![=/-]|\\.java\\b)");
@@ -35,7 +32,6 @@ class DocumentedTypesTest {
   private static final Pattern API_INCLUDE = Pattern.compile("<include>(io\\.replistore[\\w.]+)<");
 
   private static final Set<String> KNOWN = new HashSet<>();
-  private static final Set<String> TEST_CLASSES = new HashSet<>();
 
   @BeforeAll
   static void readNames() throws IOException {
@@ -55,18 +51,12 @@ class DocumentedTypesTest {
       }
     }
     KNOWN.addAll(DocumentedAlertsTest.alerts());
-    for (Path file : Repository.sources("test")) {
-      TEST_CLASSES.add(file.getFileName().toString().replace(".java", ""));
-    }
   }
 
   @ParameterizedTest
   @MethodSource("io.replistore.examples.Repository#manual")
   void typeNames_arePublic(Path page) throws IOException {
-    List<String> unknown =
-        unknownTypes(Files.readString(page)).stream()
-            .filter(name -> !(page.equals(COMPATIBILITY) && TEST_CLASSES.contains(name)))
-            .toList();
+    List<String> unknown = unknownTypes(Files.readString(page));
 
     assertThat(unknown)
         .withFailMessage(

@@ -41,7 +41,7 @@ import java.util.stream.Collectors;
 
 /**
  * Fills a three-member cluster on disk, and lists its content. The main method records the data of
- * a release for the tests of later ones; see docs/reference/compatibility.md.
+ * a release for the tests of later ones; see CONTRIBUTING.md.
  */
 public final class ReleasedData {
   static final LeaseId LEASE = LeaseId.of(4711);
