@@ -237,7 +237,7 @@ class AdminEndpointTest {
   void repeatedRepairs_haveTheStatusesOfTheRunbook() throws IOException {
     List<MatchResult> rows =
         Pattern.compile("(?m)^\\| `[a-z-]+` \\| \\d \\| `([a-z/-]+)` \\| (\\d+) \\|")
-            .matcher(Files.readString(Path.of("../../docs/operations/on-call.md")))
+            .matcher(Files.readString(Path.of("../../docs/reference/admin.md")))
             .results()
             .toList();
     assertThat(rows).hasSize(9);

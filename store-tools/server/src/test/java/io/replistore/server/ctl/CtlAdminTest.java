@@ -197,7 +197,7 @@ class CtlAdminTest {
   void repeatedRepairs_haveTheExitCodesOfTheRunbook() throws IOException {
     List<MatchResult> rows =
         Pattern.compile("(?m)^\\| `([a-z-]+)` \\| (\\d) \\|")
-            .matcher(Files.readString(Path.of("../../docs/operations/on-call.md")))
+            .matcher(Files.readString(Path.of("../../docs/reference/admin.md")))
             .results()
             .toList();
     assertThat(rows).hasSize(9);
