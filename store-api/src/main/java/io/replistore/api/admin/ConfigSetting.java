@@ -6,6 +6,10 @@ import java.util.Optional;
 /**
  * A name of a configuration, and how this instance uses it. The values may be secret.
  *
+ * <p>The names of a {@code ConfigReader} are those that it has asked for with the current values,
+ * so a branch that it skips is missing. If it keeps the {@code ConfigValues}, later lookups add
+ * only names that are stored. Without any valid values, the list ends at the name that fails.
+ *
  * @param name the key without the prefix; pass it to {@link Admin#change}
  * @param type the simple name of the Java type that the application asks for, such as {@code int}
  *     or {@code Duration}; empty if unknown

@@ -50,7 +50,29 @@ public record JobOptions(
     }
   }
 
-  /** Runs the job once per partition. The count must be the same on all instances. */
+  /**
+   * Runs the job once per partition. The count must be the same on all instances.
+   *
+   * <p>A deployment may add, change or remove this option; see {@code ScheduledJob}. If any old
+   * partition has failed or omitted a tick, that tick is listed for all new ones.
+   *
+   * <ul>
+   *   <li>The new partitions inherit the latest 8 series of failures in total, although each old
+   *       one may have had 8.
+   *   <li>If all old partitions have left the same tick unfinished, {@code catchUp} repeats it. Any
+   *       other unfinished tick is only listed.
+   *   <li>Requested reruns carry over. In a full store, request them again after you have added or
+   *       removed the option.
+   *   <li>Adding or removing the option deletes the old records.
+   *   <li>With Spring, all this applies to a new {@code count}. Replacing {@code @OnLeader} with
+   *       {@code @OnPartitions} creates a new job, as a rename does.
+   * </ul>
+   *
+   * <p>One name with and without {@code partitions} is two jobs if one instance schedules both with
+   * the same {@code SessionRecipes}, or if their records show that they already run side by side.
+   * Prefer two names, because the records no longer show that once one job has lost its records, or
+   * is more than a day overdue. One job then waits for the other, and takes over its records.
+   */
   public JobOptions partitions(int count) {
     return new JobOptions(count, catchUp, runTimeout, drainTimeout);
   }

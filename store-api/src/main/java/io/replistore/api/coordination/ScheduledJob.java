@@ -57,6 +57,20 @@ package io.replistore.api.coordination;
  * 30 days after its next run would have been due, or by {@link
  * io.replistore.api.admin.Admin#dismissJob}.
  *
+ * <p><b>Rejected records.</b> Records may exceed the quota, unless the {@code Coordination} is
+ * decorated. If the store rejects a record, the job runs anyway. What follows depends on the stored
+ * record:
+ *
+ * <ul>
+ *   <li>If it lists no open failures, or the previous owner wrote it at a hand-over, the owner
+ *       deletes it before its next run, with any failures. The next owner starts as with a new job,
+ *       so it may miss a tick, or cut an interval short.
+ *   <li>If it otherwise lists open failures, the owner keeps it. The next owner may list ticks as
+ *       missed that have run, and repeats the latest with {@code catchUp}.
+ *   <li>If it cannot be deleted, the next owner may also repeat all ticks since a recorded
+ *       hand-over of the last 5 minutes.
+ * </ul>
+ *
  * @since 0.6.0
  */
 public interface ScheduledJob extends AutoCloseable {

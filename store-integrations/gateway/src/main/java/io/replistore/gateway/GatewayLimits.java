@@ -177,6 +177,15 @@ public record GatewayLimits(
    * Returns a copy with another budget for requests that are arriving or waiting for their
    * response.
    *
+   * <p>With a {@code pendingBytesMax} of 16 MiB, about 400 requests of one connection can wait. For
+   * longer bursts set {@code connectionCallsMax} to 200 more than a client's open streams, so that
+   * the rest waits in the client.
+   *
+   * <p>Backpressure needs flow control per stream, which costs a gRPC request above 16 KiB one more
+   * round trip. Behind a proxy that stalls the whole connection instead, such as HAProxy 2.6 in
+   * HTTP mode, waiting requests count with their full size after about 1 s. Use TCP mode for bursts
+   * of large writes.
+   *
    * @since 0.3.0
    */
   public GatewayLimits withPendingBytesMax(long bytes) {

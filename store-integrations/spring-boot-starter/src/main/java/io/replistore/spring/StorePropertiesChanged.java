@@ -21,6 +21,29 @@ import java.util.Set;
  * <p><b>Unread keys.</b> The property source reports a key as unread only if its value is a whole
  * file, another spelling overrides it, or its name is one typing error away from a known property.
  *
+ * <p>The list of settings shows:
+ *
+ * <ul>
+ *   <li>For the name: the key that supplies the property; without one, the property's name.
+ *   <li>For the default: the value in {@code application.yml} or another source below the store;
+ *       otherwise that of the placeholder, of {@code @DefaultValue}, or of the bean's field.
+ *       Listing creates no instance, so a field's default is unknown while a source sets the
+ *       property, or if the bean is not an existing singleton.
+ *   <li>For a value from another source, or from a field: a number, flag, enum, duration or data
+ *       size. Any other is always masked, because access to a prefix must not reveal the
+ *       application's other secrets.
+ *   <li>For a placeholder or {@code ENC(...)} in a value: the text as it is written.
+ *   <li>For one text for a nested class, such as {@code shop.payouts} beside {@code
+ *       shop.payouts.enabled}: if Spring can convert the text, it ignores the nested keys;
+ *       otherwise it ignores the text. An ignored key is {@code UNKNOWN}, or {@code UNREAD} for a
+ *       configuration bean.
+ *   <li>For a property that is read before the store opens: {@code READ_EARLY} if the stored text
+ *       differs from the one that was read. {@code STALE} takes precedence if a later bean receives
+ *       the property too.
+ *   <li>For a stored value of a class with {@code ignoreInvalidFields}: the state {@code UNKNOWN},
+ *       because the binding may have skipped it.
+ * </ul>
+ *
  * @param names the properties that were added, changed or removed
  * @since 0.3.0
  */
