@@ -37,6 +37,9 @@ import java.util.function.Predicate;
  * restored or recovered after the backups of the others had ended is their successor, and is used.
  * Without a successor, choose one with {@link #clusterId}.
  *
+ * <p>If a required file is missing, {@code assemble} throws {@code InvalidBackupException} with the
+ * last revision before the gap.
+ *
  * @since 0.2.0
  */
 public final class BackupArchive {

@@ -14,7 +14,8 @@ import java.lang.annotation.Target;
  * the start if the cluster has more than one member.
  *
  * <pre>{@code
- * <p>If the context of the only instance is paused for up to 5 minutes, a job with fixed times then runs its latest tick, and the earlier ones are missed. With {@code catchUp}, it runs every tick.
+ * <p>If the context of the only instance is paused for up to 5 minutes, a job with fixed times then
+ * runs its latest tick, and the earlier ones are missed. With {@link #catchUp}, it runs every tick.
  *
  * @Scheduled(fixedDelay = 10_000)
  * @OnLeader("billing")
