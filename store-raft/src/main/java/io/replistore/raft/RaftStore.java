@@ -24,6 +24,12 @@ import java.util.Optional;
  *   store.kv().put("/config/rate", "100");
  * }
  * }</pre>
+ *
+ * <p>The first store on disk extracts RocksDB's native library into {@code replistore-native-USER}
+ * in {@code java.io.tmpdir}. If that directory is not private to the user, or another class loader
+ * of the JVM has loaded the file, the store loads a temporary copy and deletes it. Windows cannot
+ * delete a loaded library, so a later start deletes leftover {@code replistore-rocksdb-*}
+ * directories that are older than one hour.
  */
 public final class RaftStore {
   private RaftStore() {}

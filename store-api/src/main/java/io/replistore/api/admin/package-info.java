@@ -35,6 +35,11 @@
  *   <li>Calls for usage: Each takes up to 9 s and is not cached, so do not poll. A member runs one
  *       and queues 3; more get {@code OverloadedException}.
  * </ul>
+ *
+ * <p>{@code Admin.problems} covers up to 100 namespaces. A member finds them by searching about
+ * 6,400 keys. If the store has more keys to search, the member adds the namespaces in which it has
+ * used recipes, and lists an {@code UNCHECKED} entry named {@code keys}. A client does not search:
+ * it checks the namespaces that it has used, and always lists that entry.
  */
 @NullMarked
 package io.replistore.api.admin;

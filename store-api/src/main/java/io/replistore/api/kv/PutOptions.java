@@ -84,6 +84,9 @@ public record PutOptions(
    * {@link #keepLease}. The put checks the TTL against the limits for leases. Replaces {@link
    * #lease(LeaseId)} and {@link #keepLease}.
    *
+   * <p>The lease becomes an ordinary lease, which can outlive the key, if you attach another key to
+   * it, or restore or recover the cluster.
+   *
    * @since 0.4.0
    */
   public PutOptions ttl(Duration ttl) {

@@ -36,6 +36,13 @@ import java.util.Objects;
  * {@code 0x01}. etcd and gateways before 0.5.0 do not report their limits, so exceptions show the
  * client's. On etcd, a watch that starts in the past, and a progress signal, can take 100 ms.
  *
+ * <p>A watch without {@code from} reads the current revision to know where to start. On a thread
+ * that must not block, pass {@code from(store.status().revision().next())} once the client has been
+ * ready. The watch then misses no later write, but also gets the earlier ones that the client has
+ * not seen yet, normally those of the last second. Without {@code from}, if the read fails, the
+ * watch may also get earlier writes. On a client that has never been ready, the watch starts at the
+ * first response from a server.
+ *
  * @since 0.4.0
  */
 public final class RemoteStore {

@@ -8,6 +8,31 @@ import java.util.function.Consumer;
  * Resource limits for a gateway's clients. A client that exceeds a limit is rejected with the
  * reason; other clients are unaffected.
  *
+ * <p>One connection can take at most half of the {@code watchBytesMax} or {@code pendingBytesMax}
+ * that the other connections leave free. A client that leaks therefore cannot starve the others.
+ *
+ * <p>The gateway also limits:
+ *
+ * <ul>
+ *   <li>Memory for large requests: unary gRPC above 16 KiB, or a {@code Content-Length} above 64
+ *       KiB. The limit is {@code pendingBytesMax}. Beyond it, a client gets backpressure until its
+ *       deadline; {@code too many requests} after 10x {@code requestTimeout}.
+ *   <li>Memory for other requests, and 20 KiB per waiting gRPC request. The limit is {@code
+ *       pendingBytesMax}, counted separately. Beyond it, a client gets {@code too many requests}.
+ *   <li>Watch events and parts of ranges in flight. The limit is {@code responseBytesMax}, counted
+ *       separately. Beyond it, a client gets delayed events; {@code too many requests} if no client
+ *       reads for 30 to 60 s.
+ *   <li>Memory for concurrent lease lists, at 80 bytes per lease. The limit is {@code
+ *       responseBytesMax}, counted separately; a sole list always fits. Beyond it, a client gets
+ *       {@code too many requests}.
+ *   <li>Tokens whose last use is remembered. The limit is 144 to 192 per MiB of heap, at least
+ *       7,500; those used for the shortest time are forgotten first. Beyond it, a client gets
+ *       {@code invalid auth token} for a forgotten token, one {@code tokenLifetime} after its
+ *       login.
+ *   <li>Cached permissions of users. The limit is 192 per MiB of heap, at least 10,000. Beyond it,
+ *       a client gets slower authorization.
+ * </ul>
+ *
  * @param requestBytesMax the largest request
  * @param connectionsMax concurrent connections; additional ones are closed immediately
  * @param callsMax concurrent calls and streams, across all connections

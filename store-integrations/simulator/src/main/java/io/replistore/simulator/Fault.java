@@ -9,19 +9,22 @@ import java.util.Set;
  * @since 0.3.0
  */
 public enum Fault {
-  /** One process crashes. */
+  /** One process crashes or loses power. */
   KILL,
 
-  /** All processes crash at once. */
+  /** All processes crash or lose power at once. */
   KILL_ALL,
 
-  /** One process closes its store while the application still runs, and exits. */
+  /**
+   * One process closes its store while the application still runs, or closes its Spring context,
+   * and exits.
+   */
   STOP,
 
   /** One process is paused, as by a long garbage collection. */
   PAUSE,
 
-  /** Single threads of one process stall for up to 5 s. */
+  /** Single threads of one process stall for up to 5 s, even while they hold locks. */
   STALL,
 
   /** The wall clock of one process is off by up to a day. */

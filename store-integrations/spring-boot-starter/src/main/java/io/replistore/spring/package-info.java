@@ -3,6 +3,67 @@
  * auto-configured; applications use {@link io.replistore.spring.OnLeader}, {@link
  * io.replistore.spring.OnPartitions}, {@link io.replistore.spring.LeaderElections} and {@link
  * io.replistore.spring.LiveConfigurations}.
+ *
+ * <p>A {@code QueueWorker}, a {@code LeaderWorker} or a {@code ScheduledJob} that is a bean follows
+ * the application context:
+ *
+ * <ul>
+ *   <li>Shutdown. Workers drain after the web server. A worker that depends on a {@code
+ *       SmartLifecycle} with a higher phase, such as the default phase, drains just before that
+ *       bean stops. Other workers keep running.
+ *   <li>Lazy initialization. {@code spring.main.lazy-initialization} does not apply to these beans.
+ *       One with its own {@code @Lazy} starts when it is first used.
+ *   <li>Refresh. After each refresh by Spring Cloud, the starter recreates the
+ *       {@code @RefreshScope} beans that are workers or have schedules. A job keeps its interval,
+ *       and waits for a run that is in progress. The beans are recreated after your listeners of
+ *       {@code RefreshScopeRefreshedEvent}, even if one throws, or earlier if you call them. Until
+ *       then, the instance is {@code DEGRADED}. If a bean cannot be created, the instance stays
+ *       {@code DEGRADED}, and the starter logs an error and retries at the next refresh.
+ *   <li>Pause. A context that is stopped or paused, as in Spring's test context cache, hands its
+ *       work over to other instances. If there are none, a job with fixed times makes one late run
+ *       afterwards.
+ * </ul>
+ *
+ * <p>When the store is a property source, the starter checks each change against the
+ * {@code @ConfigurationProperties} beans. The first matching rule applies:
+ *
+ * <ul>
+ *   <li>It checks the types of the setters if the bean is abstract, or is constructed from other
+ *       beans; if it has the annotation only on its {@code @Bean} method, and is {@code
+ *       AutoCloseable} or is not {@code @Validated}; or if it comes from a {@code @Bean} method,
+ *       and has no constructor without arguments.
+ *   <li>It checks the declared types and constraints if the bean needs cleanup.
+ *   <li>It binds and validates a temporary instance of any other class or record.
+ * </ul>
+ *
+ * <p>Checking the types of setters means that the value must convert to each setter's simple type,
+ * also in nested properties. The starter does not check collections, overloaded setters, the code
+ * of a setter, or setters that are missing from the return type of the {@code @Bean} method.
+ *
+ * <p>A class needs cleanup if it is {@code AutoCloseable}, a {@code DisposableBean} or a Spring
+ * lifecycle bean, if it has a {@code @PreDestroy} method or its {@code @Bean} has a destroy method,
+ * or if a nested property needs cleanup. The starter never instantiates such a class. A temporary
+ * instance would leak resources, and destroying it could release resources that the real bean uses.
+ * The starter checks the type and the Bean Validation constraints of each property, and unknown
+ * keys if {@code ignoreUnknownFields} is false. It does not check missing values, constraints
+ * across properties, validator beans, or the code of constructors and setters.
+ *
+ * <p>The starter creates a temporary instance:
+ *
+ * <ul>
+ *   <li>when a stored property changes that is under the class's prefix, or that one of its
+ *       placeholders refers to;
+ *   <li>at startup, if the store has such a property;
+ *   <li>at startup, if a deleted key could break the class. This applies to a class that is
+ *       validated, is bound through its constructor, or has a placeholder without a value.
+ * </ul>
+ *
+ * <p>Other classes get no instance at startup. The starter can therefore miss an invalid value in
+ * {@code application.yml} that a deleted key used to override.
+ *
+ * <p>A check can fail although the real bean works, for example if its {@code @Bean} method sets a
+ * required property. If no known version of the stored values passes all checks at startup, the
+ * starter logs a warning. It then ignores the errors that also occur without the store.
  */
 @NullMarked
 package io.replistore.spring;
