@@ -1,5 +1,6 @@
 package io.replistore.examples;
 
+import io.replistore.api.KeyRange;
 import io.replistore.raft.RaftService;
 import java.nio.file.Path;
 
@@ -10,7 +11,8 @@ class PlainService {
       var store = service.store();
       var dryRun = store.coordination().config("/flags/", flags -> flags.flag("dry-run", false));
       dryRun.addListener(now -> System.out.println("dry run: " + now.value()));
-      store.watch().prefix("/live/", signal -> signal.events().forEach(System.out::println));
+      var instances = store.watch().view(KeyRange.prefix("/live/"));
+      instances.addListener(update -> update.changes().forEach(System.out::println));
       String self = "/live/" + store.cluster().self();
       var live = store.coordination().ephemeralKey(self, "up", o -> o.replacing().retrying());
       service.closeFirst(live); // deletes the key at shutdown, while the store still works

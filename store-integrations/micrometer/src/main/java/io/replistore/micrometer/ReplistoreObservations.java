@@ -24,6 +24,12 @@ import org.jspecify.annotations.Nullable;
  * new ReplistoreObservations(store, observationRegistry);
  * }</pre>
  *
+ * <p>An addition to a counter, {@code compareAndSetAsync}, {@code tryLockAsync} and {@code
+ * tryAcquireAsync} are each one {@code txn} of their caller, in traces and in {@code
+ * replistore.requests}. That includes their reads and retries, and holds even if concurrent
+ * additions share a write. Other requests that a recipe sends from the store's threads, such as the
+ * checks of a waiting lock, have no parent span.
+ *
  * @since 0.2.0
  */
 public final class ReplistoreObservations implements AutoCloseable {
