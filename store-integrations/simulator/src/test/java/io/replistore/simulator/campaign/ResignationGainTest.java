@@ -16,15 +16,17 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -47,9 +49,6 @@ class ResignationGainTest {
   private static final String SAMPLE = "^SLOW_SYNCS (ALL|LEADER_BESIDE_ONE)$";
   private static final int SEEDS = Integer.getInteger("replistore.seeds", 3);
   private static final long FIRST_SEED = Long.getLong("replistore.seed", 1);
-
-  /** A few runs can agree by chance, so their spread alone would be too strict a bound. */
-  private static final double SECONDS_TOLERATED = 1;
 
   private static final List<Situation> SITUATIONS =
       Stream.of(Slowness.values())
@@ -90,12 +89,11 @@ class ResignationGainTest {
     }
 
     /**
-     * Two standard errors of the runs without resignations. The spread of the differences would
-     * excuse a rare but large cost.
+     * Two runs are identical until a leader resigns, and differ by chance from then on. A bound
+     * from the variance of the differences would excuse a cost that is rare but large.
      */
     double spread() {
-      double squares = without.stream().mapToDouble(run -> Math.pow(run - mean(without), 2)).sum();
-      return 2 * Math.sqrt(squares / Math.max(1, without.size() - 1) / without.size());
+      return 1 + mean(without) / 10;
     }
 
     private static double mean(List<Double> seconds) {
@@ -126,13 +124,17 @@ class ResignationGainTest {
 
     assertThat(runs.cost())
         .as("seconds without puts that resignations add")
-        .isLessThanOrEqualTo(runs.spread() + SECONDS_TOLERATED);
+        .isLessThanOrEqualTo(runs.spread());
   }
 
-  /** Also shows that the two workers differ. */
-  @Test
-  void resignations_leaderReadsSlowly_saveTime() {
-    assertThat(compare(new Situation(Slowness.SLOW_READS, Place.LEADER)).cost()).isNegative();
+  /**
+   * Each cause of a resignation must pay somewhere. This also shows that the two workers differ.
+   */
+  @ParameterizedTest
+  @EnumSource(names = {"SLOW_READS", "HUNG_SYNCS", "PACKET_LOSS"})
+  void resignations_onlyTheLeaderIsSlow_saveTime(Slowness slowness) {
+    assertThat(compare(new Situation(slowness, Place.LEADER)).cost())
+        .isLessThan(-SECONDS_TOLERATED);
   }
 
   private static Runs compare(Situation situation) {
@@ -158,33 +160,32 @@ class ResignationGainTest {
     return seconds;
   }
 
-  /** One run with default options, in which each member puts a few keys per second. */
+  /**
+   * One run, in which each member keeps putting keys. Its result is the mean of the members that
+   * stay up.
+   */
   static class Scenario {
     static final String RESULT = "milliseconds without puts: ";
 
-    /** A shorter gap between two acknowledged puts is latency, and no outage. */
-    private static final Duration GAP_MIN = Duration.ofSeconds(1);
-
+    private final Map<String, Gaps> gaps = new HashMap<>();
     private Simulation simulation;
-    private Duration lastPut = Duration.ZERO;
-    private Duration withoutPuts = Duration.ZERO;
 
     @Simulated
     void run(Simulation started) {
       simulation = started;
       Situation situation = SITUATIONS.get((int) (simulation.seed() % SITUATIONS.size()));
-      SimulatedCluster cluster =
-          simulation.cluster(o -> o.application(store -> new Thread(() -> put(store)).start()));
-      List<SimulatedMember> members = new ArrayList<>(cluster.members());
-      members.add(0, members.remove(members.indexOf(cluster.leader())));
+      List<SimulatedMember> members = startWithLeaderFirst(situation);
+      List<SimulatedMember> present = members.subList(0, situation.place.isOneAway ? 2 : 3);
       if (situation.place.isOneAway) {
         members.get(2).stop();
       }
       simulation.sleep(Duration.ofSeconds(2));
-      withoutPuts = Duration.ZERO;
+      present.forEach(member -> gaps.put(member.name(), new Gaps(simulation)));
 
-      Consumer<SimulatedMember> fault = situation.slowness.draw(simulation, members);
-      members.subList(0, situation.place.slowMembers).forEach(fault);
+      long round = simulation.seed() / SITUATIONS.size();
+      members
+          .subList(0, situation.place.slowMembers)
+          .forEach(situation.slowness.fault(simulation, members, round));
       // A leader needs most of a minute to conclude that it loses packets.
       simulation.sleep(Duration.ofSeconds(situation.slowness == Slowness.PACKET_LOSS ? 120 : 40));
       if (situation.place.isOneAway) {
@@ -192,30 +193,59 @@ class ResignationGainTest {
       }
       simulation.sleep(Duration.ofSeconds(20));
 
-      endGap();
-      System.out.println(RESULT + withoutPuts.toMillis());
+      gaps.values().forEach(Gaps::end);
+      System.out.println(
+          RESULT + gaps.values().stream().mapToLong(one -> one.totalMillis).sum() / gaps.size());
       members.forEach(SimulatedMember::kill);
     }
 
-    private void put(ReplicatedStore store) {
+    private List<SimulatedMember> startWithLeaderFirst(Situation situation) {
+      // Two followers hide a leader's hung disk until the unwritten entries have filled its memory.
+      boolean fillsMemory = situation.equals(new Situation(Slowness.HUNG_SYNCS, Place.LEADER));
+      String value = "v".repeat(fillsMemory ? 64 << 10 : 8);
+      SimulatedCluster cluster =
+          simulation.cluster(
+              o ->
+                  o.config(c -> fillsMemory ? c.memoryBytes(128 << 20) : c)
+                      .application(store -> new Thread(() -> put(store, value)).start()));
+      List<SimulatedMember> members = new ArrayList<>(cluster.members());
+      members.add(0, members.remove(members.indexOf(cluster.leader())));
+      return members;
+    }
+
+    private void put(ReplicatedStore store, String value) {
       Dice dice = new Dice(simulation);
+      String member = store.cluster().self().name();
       while (true) {
         dice.sleepUpTo(800);
         try {
-          store.kv().put("/keys/" + simulation.random().nextInt(1_000), "value");
-          endGap();
+          store.kv().put("/keys/" + simulation.random().nextInt(1_000), value);
+          Optional.ofNullable(gaps.get(member)).ifPresent(Gaps::end);
         } catch (StoreException e) {
           // The gap continues.
         }
       }
     }
+  }
 
-    private synchronized void endGap() {
-      Duration gap = simulation.elapsed().minus(lastPut);
-      lastPut = simulation.elapsed();
-      if (gap.compareTo(GAP_MIN) > 0) {
-        withoutPuts = withoutPuts.plus(gap.minus(GAP_MIN));
-      }
+  /** Adds up the gaps between the acknowledged puts of one member. */
+  private static final class Gaps {
+    /** So much of each gap is the writer's pause and the usual latency. */
+    private static final long MILLIS_IGNORED = 1_000;
+
+    private final Simulation simulation;
+    private long lastMillis;
+    private long totalMillis;
+
+    Gaps(Simulation simulation) {
+      this.simulation = simulation;
+      lastMillis = simulation.elapsed().toMillis();
+    }
+
+    void end() {
+      long now = simulation.elapsed().toMillis();
+      totalMillis += Math.max(0, now - lastMillis - MILLIS_IGNORED);
+      lastMillis = now;
     }
   }
 }

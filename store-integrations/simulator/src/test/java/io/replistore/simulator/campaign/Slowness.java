@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** A way in which members are slow. A seed draws the degree, which is the same for all of them. */
+/** A way in which members are slow. The degree is the same for all of them. */
 enum Slowness {
   /** Each fsync takes between a lower bound of 100 to 700 ms and up to four times as long. */
   SLOW_SYNCS,
@@ -20,35 +20,47 @@ enum Slowness {
   SLOW_WRITES,
   PACKET_LOSS;
 
-  /** Returns the fault, which makes one of {@code members} slow. */
-  Consumer<SimulatedMember> draw(Simulation simulation, List<SimulatedMember> members) {
-    Dice dice = new Dice(simulation);
+  /**
+   * Returns the fault, which makes one of {@code members} slow. Consecutive rounds take the degrees
+   * in turn.
+   */
+  Consumer<SimulatedMember> fault(
+      Simulation simulation, List<SimulatedMember> members, long round) {
     return switch (this) {
       case SLOW_SYNCS -> {
-        int min = dice.oneOf(100, 200, 400, 700);
-        yield syncsBetween(simulation, min, min * dice.oneOf(2, 4));
+        int min = degree(round, 100, 400, 700, 200);
+        yield syncsBetween(simulation, min, min * new Dice(simulation).oneOf(2, 4));
       }
       case VERY_SLOW_SYNCS -> {
-        int min = dice.oneOf(1_000, 2_000, 3_000);
+        int min = degree(round, 1_000, 2_000, 3_000);
         yield syncsBetween(simulation, min, 2 * min);
       }
-      case SYNC_SPIKES -> spikes(simulation, dice.oneOf(1_500, 2_600, 5_000));
+      case SYNC_SPIKES -> spikes(simulation, degree(round, 1_500, 2_600, 5_000));
       case HUNG_SYNCS -> member -> Internals.delaySyncs(member, () -> Duration.ofHours(10));
       case SLOW_READS -> {
-        Duration max = Duration.ofMillis(dice.oneOf(300, 800, 3_000));
+        Duration max = Duration.ofMillis(degree(round, 300, 800, 3_000));
         yield member -> Internals.slowDownColdReads(member, max);
       }
       case SLOW_WRITES -> {
-        Duration max = Duration.ofMillis(dice.oneOf(500, 1_500, 3_000));
+        Duration max = Duration.ofMillis(degree(round, 500, 1_500, 3_000));
         yield member -> Internals.slowDownWrites(member, max);
       }
-      case PACKET_LOSS ->
-          member ->
-              LastingFault.LOSS.inject(
-                  simulation.network(),
-                  member,
-                  members.stream().filter(other -> other != member).toList());
+      case PACKET_LOSS -> {
+        double share = degree(round, 10, 30, 50) / 100.0;
+        yield member ->
+            members.stream()
+                .filter(other -> other != member)
+                .forEach(
+                    other -> {
+                      simulation.network().drop(member, other, share);
+                      simulation.network().drop(other, member, share);
+                    });
+      }
     };
+  }
+
+  private static int degree(long round, int... degrees) {
+    return degrees[Math.floorMod(round - 1, degrees.length)];
   }
 
   static Consumer<SimulatedMember> syncsBetween(
