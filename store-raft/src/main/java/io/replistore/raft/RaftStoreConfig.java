@@ -862,12 +862,13 @@ public final class RaftStoreConfig {
      * leader sends five heartbeats in this period. From 50 ms to 1 minute; default 400 ms; should
      * be the same on all members.
      *
-     * <p>Without a leader, writes are unavailable. When a leader dies, failover takes 1 to 1.5
-     * election timeouts, so a larger value lengthens the outage. If the JVM of the leader pauses
-     * for longer than this, another leader is elected, so a smaller value causes needless
-     * elections. The members measure their message latency, and wait up to 8x as long while it is
-     * high. Choose 1 to 2 s on small machines, in containers with a CPU limit, and if members are
-     * in different regions or often have longer pauses.
+     * <p>Without a leader, writes are unavailable. When a leader falls silent, failover takes 1 to
+     * 1.5 election timeouts, and a fraction of one if its address refuses connections, so a larger
+     * value lengthens the outage. If the JVM of the leader pauses for longer than this, another
+     * leader is elected, so a smaller value causes needless elections. The members measure their
+     * message latency, and wait up to 8x as long while it is high. Choose 1 to 2 s on small
+     * machines, in containers with a CPU limit, and if members are in different regions or often
+     * have longer pauses.
      */
     public Builder electionTimeout(Duration timeout) {
       electionTimeout = Objects.requireNonNull(timeout, "timeout");

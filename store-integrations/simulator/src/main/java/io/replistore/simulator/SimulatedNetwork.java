@@ -75,6 +75,19 @@ public final class SimulatedNetwork {
     note(from, to, "takes " + min.toMillis() + " to " + max.toMillis() + " ms");
   }
 
+  /** Resets the connections that {@code from} has opened to {@code to}, and refuses new ones. */
+  void refuse(SimulatedProcess from, SimulatedProcess to) {
+    link(from, to).refuse();
+    world.fabric().resetConnections(from.name(), to.name());
+    note(from, to, "refuses connections");
+  }
+
+  /** Resets the connections that {@code from} has opened to {@code to}. */
+  void reset(SimulatedProcess from, SimulatedProcess to) {
+    world.fabric().resetConnections(from.name(), to.name());
+    note(from, to, "resets its connections");
+  }
+
   /** Ends all faults. Messages that were held up arrive late, or their connection is reset. */
   public void heal() {
     if (isFaulty) {

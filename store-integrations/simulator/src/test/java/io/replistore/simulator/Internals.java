@@ -91,6 +91,21 @@ public final class Internals {
     process.disk().drive().markDamaged();
   }
 
+  /** As {@code kill -9}: the machine stays up, closes the connections, and refuses new ones. */
+  public static void killProcess(SimulatedProcess process) {
+    process.end("is killed", false);
+  }
+
+  /** See {@link SimulatedNetwork#refuse}. */
+  public static void refuse(SimulatedNetwork network, SimulatedProcess from, SimulatedProcess to) {
+    network.refuse(from, to);
+  }
+
+  /** See {@link SimulatedNetwork#reset}. */
+  public static void reset(SimulatedNetwork network, SimulatedProcess from, SimulatedProcess to) {
+    network.reset(from, to);
+  }
+
   /** The number of messages that all processes have sent. */
   public static long messages(Simulation simulation) {
     return simulation.world().fabric().frames();

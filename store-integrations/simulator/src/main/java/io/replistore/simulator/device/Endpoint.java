@@ -21,6 +21,7 @@ final class Endpoint implements Connection {
 
   private final Fabric fabric;
   private final Port port;
+  private final boolean isClient;
   private final ArrayDeque<Segment> inbox = new ArrayDeque<>();
 
   /** Null at the server until it has accepted the handshake. */
@@ -36,10 +37,16 @@ final class Endpoint implements Connection {
     this.fabric = fabric;
     this.port = port;
     this.listener = listener;
+    isClient = listener != null;
   }
 
   Port port() {
     return port;
+  }
+
+  /** Whether this is the end at {@code from} of a connection that it has opened to {@code to}. */
+  boolean connects(String from, String to) {
+    return isClient && port.machine().equals(from) && peer.port.machine().equals(to);
   }
 
   /** Begins the handshake. */
@@ -137,7 +144,7 @@ final class Endpoint implements Connection {
   }
 
   /** Loses what is on its way to the peer, and all that would follow. */
-  private void reset() {
+  void reset() {
     peer.disconnect();
     peer.port.schedule(0, () -> peer.notifyEnd(ConnectFailure.INCONCLUSIVE, "connection reset"));
   }

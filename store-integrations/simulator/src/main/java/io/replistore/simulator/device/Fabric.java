@@ -32,6 +32,7 @@ public final class Fabric implements Network {
   /** The faults from one machine to another. */
   public static final class Link {
     private boolean isCut;
+    private boolean refuses;
     private double loss;
     private long nanosPerByte = 1;
     private long latencyNanosMin = LATENCY_NANOS_MIN;
@@ -39,6 +40,11 @@ public final class Fabric implements Network {
 
     public void cut() {
       isCut = true;
+    }
+
+    /** Refuses new connections in this direction, as a firewall or a proxy does. */
+    public void refuse() {
+      refuses = true;
     }
 
     public void lose(double probability) {
@@ -87,6 +93,15 @@ public final class Fabric implements Network {
 
   public Link link(String from, String to) {
     return links.computeIfAbsent(List.of(from, to), absent -> new Link());
+  }
+
+  /** Resets the connections that {@code from} has opened to {@code to}. */
+  public void resetConnections(String from, String to) {
+    for (Endpoint endpoint : List.copyOf(endpoints)) {
+      if (endpoint.connects(from, to)) {
+        endpoint.reset();
+      }
+    }
   }
 
   /** Ends all faults. A connection that has stalled either continues or is reset. */
@@ -142,6 +157,10 @@ public final class Fabric implements Network {
 
   boolean isCut(String from, String to) {
     return poweredOff.contains(from) || poweredOff.contains(to) || link(from, to).isCut;
+  }
+
+  boolean refuses(String from, String to) {
+    return link(from, to).refuses;
   }
 
   boolean isLossy(String from, String to) {

@@ -95,7 +95,7 @@ final class Port implements NetworkPort {
       client.end(ConnectFailure.INCONCLUSIVE, "connection timed out");
     } else if (fabric.isCut(machine, other) || fabric.isCut(other, machine)) {
       schedule(SECOND, () -> connect(client, to, attempt + 1));
-    } else if (server == null) {
+    } else if (server == null || fabric.refuses(machine, other)) {
       client.end(ConnectFailure.NOT_RUNNING, "connection refused");
     } else {
       client.greet(server, to);

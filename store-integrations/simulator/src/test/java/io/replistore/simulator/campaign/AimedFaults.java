@@ -1,6 +1,7 @@
 package io.replistore.simulator.campaign;
 
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.cluster.StoreStatus;
 import io.replistore.api.coordination.HeldLock;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.lease.LeaseId;
@@ -46,7 +47,7 @@ final class AimedFaults {
     dice.sleepUpTo(2_000);
     SimulatedMember leader = cluster.leader();
     SimulatedMember follower = dice.pick(operator.othersThan(List.of(leader)));
-    switch (dice.below(11)) {
+    switch (dice.below(14)) {
       case 0, 1 -> isolate(leader);
       case 2, 3 -> deposeUnnoticed(leader);
       case 4, 5 -> {
@@ -55,6 +56,7 @@ final class AimedFaults {
       }
       case 6, 7 -> delayAndIsolate(leader, follower);
       case 8 -> loseResponses(leader, follower);
+      case 9, 10, 11 -> refuseConnections(leader, follower);
       default -> fillDisk(dice.either(leader, follower));
     }
     injector.execute(cluster::heal);
@@ -142,6 +144,33 @@ final class AimedFaults {
     if (dice.oneIn(2)) {
       leader.kill();
       dice.sleepUpTo(3_000);
+    }
+  }
+
+  /**
+   * A firewall refuses connections to the live leader, which must keep leading. It may then also
+   * reset or refuse the leader's own connections, so that a successor is elected beside it.
+   */
+  private void refuseConnections(SimulatedMember leader, SimulatedMember follower) {
+    List<SimulatedMember> refused =
+        dice.oneIn(4) ? List.of(follower) : operator.othersThan(List.of(leader));
+    injector.execute(() -> refuseAndRequireSameTerm(refused, leader));
+    switch (dice.below(4)) {
+      case 0 -> {}
+      case 1 -> injector.execute(() -> refused.forEach(to -> Internals.reset(network, leader, to)));
+      default ->
+          injector.execute(() -> refused.forEach(to -> Internals.refuse(network, leader, to)));
+    }
+    dice.sleepUpTo(5_000);
+  }
+
+  private void refuseAndRequireSameTerm(List<SimulatedMember> refused, SimulatedMember leader) {
+    StoreStatus before = leader.store().status();
+    refused.forEach(other -> Internals.refuse(network, other, leader));
+    // Too short for a follower's election timeout to begin and end.
+    simulation.sleep(Duration.ofMillis(operator.deployment.plan.tuning().electionMillis() / 2));
+    if (before.isLeader() && !leader.store().status().term().equals(before.term())) {
+      simulation.fail(leader + " was deposed although its heartbeats reached all members");
     }
   }
 

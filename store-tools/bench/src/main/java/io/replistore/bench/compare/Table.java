@@ -71,7 +71,7 @@ enum Table {
       List.of(RATE, P50, CPU),
       shapes(Workload.FAN_OUT, 1, USUAL::watchers, 100_000)),
   DURABILITY(List.of(ETCD, ZOOKEEPER, LEADER), List.of(FLUSHES), callers(Workload.PUT, 1)),
-  FAIL_OVERS(List.of(ETCD, ZOOKEEPER, FOLLOWER), List.of(MAX), callers(Workload.FAIL_OVER, 16)),
+  FAIL_OVERS(List.of(ETCD, ZOOKEEPER, FOLLOWER), List.of(MAX), callers(Workload.FAIL_OVER, 1, 16)),
   ONE_MEMBER(List.of(ETCD_ONE, ONE), List.of(RATE, P99, CPU), callers(Workload.PUT, 1, 64, 256)),
   OPENING(
       List.of(ETCD_ONE, ONE, Target.MEMORY),

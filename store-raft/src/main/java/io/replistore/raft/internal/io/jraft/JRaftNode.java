@@ -52,6 +52,7 @@ public final class JRaftNode implements AutoCloseable {
   private final List<ExecutorService> appendExecutors;
   private final Heartbeats heartbeats;
   private final RaftTimers timers;
+  private final CrashFailover crashFailover;
   private final BiConsumer<MemberId, AppendEntriesRequest> notices;
   private volatile @Nullable NodeProgress progress;
 
@@ -88,6 +89,7 @@ public final class JRaftNode implements AutoCloseable {
         List.of(DaemonThreads.pool(prefix + "append", 1), DaemonThreads.pool(prefix + "append", 1));
     heartbeats = new Heartbeats(node, members);
     timers = new RaftTimers(prefix, around.gate, heartbeats);
+    crashFailover = new CrashFailover(node, members, timers);
   }
 
   /**
@@ -165,6 +167,10 @@ public final class JRaftNode implements AutoCloseable {
 
   public GuardedNode node() {
     return node;
+  }
+
+  public CrashFailover crashFailover() {
+    return crashFailover;
   }
 
   /** Handles messages from other members. */

@@ -10,6 +10,7 @@ import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.context.RaftThreads;
 import io.replistore.raft.internal.common.identity.ClusterIdGuard;
 import io.replistore.raft.internal.common.peers.KnownPeers;
+import io.replistore.raft.internal.io.jraft.CrashFailover;
 import io.replistore.raft.internal.io.jraft.JRaftNode;
 import io.replistore.raft.internal.io.jraft.timer.AdaptiveElectionTimeout;
 import io.replistore.raft.internal.io.transport.LocalMember;
@@ -96,11 +97,18 @@ public final class MemberConnections implements AutoCloseable {
       node.setInlineAppend(network.get());
       direct = node;
     }
+    // With leader lease reads, this member's VoteGuard would reject the early votes.
+    if (!context.config().leaderLeaseReads()) {
+      CrashFailover failover = node.crashFailover();
+      incoming.observeAppends(failover::onAppend);
+      peers.whenGone(member -> failover.onGone(MemberId.of(member), () -> peers.isGone(member)));
+    }
     incoming.connect(node.service());
   }
 
   /** From now on, peers get the response that this member is closing. */
   public void disconnect() {
+    peers.whenGone(member -> {});
     incoming.connect(null);
   }
 

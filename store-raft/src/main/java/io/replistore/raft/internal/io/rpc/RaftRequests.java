@@ -20,6 +20,7 @@ import io.replistore.raft.shaded.protobuf.Message;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +46,8 @@ public final class RaftRequests implements RequestHandler {
 
   /** Null if nothing may be handled on the network thread. */
   private volatile @Nullable InlineHandler inline;
+
+  private volatile Consumer<RpcRequests.AppendEntriesRequest> appendObserver = request -> {};
 
   /**
    * The executors that handle requests.
@@ -78,6 +81,11 @@ public final class RaftRequests implements RequestHandler {
   public void connect(@Nullable RaftServerService started) {
     self = PeerIds.of(members, members.self()).toString();
     node = started;
+  }
+
+  /** Calls {@code observer} with each append, before the node handles it. */
+  public void observeAppends(Consumer<RpcRequests.AppendEntriesRequest> observer) {
+    appendObserver = observer;
   }
 
   /** Handles non-blocking messages on the calling thread. */
@@ -276,11 +284,12 @@ public final class RaftRequests implements RequestHandler {
   }
 
   /** The response, or null if it goes to {@code done}. */
-  private static @Nullable Message dispatch(
+  private @Nullable Message dispatch(
       RaftServerService node, Message request, RpcRequestClosure done) {
     if (request instanceof RpcRequests.RequestVoteRequest r) {
       return r.getPreVote() ? node.handlePreVoteRequest(r) : node.handleRequestVoteRequest(r);
     } else if (request instanceof RpcRequests.AppendEntriesRequest r) {
+      appendObserver.accept(r);
       return node.handleAppendEntriesRequest(r, done);
     } else if (request instanceof RpcRequests.TimeoutNowRequest r) {
       return node.handleTimeoutNowRequest(r, done);

@@ -10,6 +10,7 @@ import io.replistore.raft.internal.common.identity.ClusterIdTag;
 import io.replistore.raft.internal.common.peers.KnownPeers;
 import io.replistore.raft.internal.io.jraft.GuardedNode;
 import io.replistore.raft.internal.io.jraft.HistoryGuard;
+import io.replistore.raft.internal.io.jraft.NoLeaseTag;
 import io.replistore.raft.internal.io.jraft.PeerIds;
 import io.replistore.raft.internal.io.jraft.timer.AdaptiveElectionTimeout;
 import io.replistore.raft.internal.io.transport.call.CallFailedException;
@@ -55,6 +56,7 @@ public final class RaftRpcClient implements RpcClient {
   private final InlineHandler inline;
   private final HeartbeatResponses heartbeatResponses = new HeartbeatResponses();
   private final TimingListener timings;
+  private final boolean usesLeaderLease;
   private volatile @Nullable HistoryGuard history;
   private volatile BiConsumer<MemberId, Message> heartbeatObserver = (from, response) -> {};
   private volatile boolean closed;
@@ -91,6 +93,7 @@ public final class RaftRpcClient implements RpcClient {
     this.known = known;
     this.clusterId = clusterId;
     this.timings = timings;
+    this.usesLeaderLease = context.config().leaderLeaseReads();
     this.electionTimeout = electionTimeout;
     this.inline = inline;
   }
@@ -171,8 +174,7 @@ public final class RaftRpcClient implements RpcClient {
     if (isVote(request) && !known.mayCampaign()) {
       throw new RemotingException("another member has the cluster's data");
     }
-    HistoryGuard guard = history;
-    Message message = guard == null ? (Message) request : guard.withChecksum((Message) request);
+    Message message = withOwnFields((Message) request);
     byte[] body = ClusterIdTag.encode(message, clusterId.own().id());
     CallListener listener =
         new ResponseListener(
@@ -220,6 +222,12 @@ public final class RaftRpcClient implements RpcClient {
       }
       throw new RemotingException(e.getMessage(), e);
     }
+  }
+
+  private Message withOwnFields(Message request) {
+    HistoryGuard guard = history;
+    Message checked = guard == null ? request : guard.withChecksum(request);
+    return usesLeaderLease ? checked : NoLeaseTag.addTo(checked);
   }
 
   /** Sends {@code heartbeat} if {@code to} is connected, and wants no response. */

@@ -27,6 +27,7 @@ final class PeerLink {
   private final String member;
   private final AddressBook addresses;
   private final Ticker ticker;
+  private final Observer observer;
 
   @GuardedBy("this")
   private @Nullable ClientConnection current;
@@ -41,8 +42,9 @@ final class PeerLink {
   @GuardedBy("this")
   private String failureReason = "";
 
+  /** How the last attempt to connect failed; inconclusive if it succeeded. */
   @GuardedBy("this")
-  private boolean wasLastAttemptClosed;
+  private ConnectFailure lastAttempt = ConnectFailure.INCONCLUSIVE;
 
   @GuardedBy("this")
   private boolean hasConnected;
@@ -56,8 +58,21 @@ final class PeerLink {
   @GuardedBy("this")
   private boolean closed;
 
+  /** Notified on the network thread when the link is ready for its next attempt to connect. */
+  interface Observer {
+    Observer NONE = new Observer() {};
+
+    /** An open connection has ended. */
+    default void onLost(String member) {}
+
+    /** An attempt to connect has failed. */
+    default void onMissed(String member) {}
+  }
+
   /** Creates a link to {@code member}, whose address comes from {@code addresses}. */
-  PeerLink(NetworkPort port, String member, AddressBook addresses, Ticker ticker) {
+  PeerLink(
+      NetworkPort port, String member, AddressBook addresses, Ticker ticker, Observer observer) {
+    this.observer = observer;
     this.port = port;
     this.member = member;
     this.addresses = addresses;
@@ -108,15 +123,23 @@ final class PeerLink {
   }
 
   synchronized boolean closesConnections() {
-    return wasLastAttemptClosed && failure != ConnectFailure.REJECTED;
+    return lastAttempt == ConnectFailure.CLOSED && failure != ConnectFailure.REJECTED;
+  }
+
+  /**
+   * Whether the last attempt found no process at the address. A proxy accepts the connection and
+   * then closes it, and so does a dying process whose port outlasts its connections.
+   */
+  synchronized boolean isRefused() {
+    return lastAttempt == ConnectFailure.NOT_RUNNING || closesConnections();
   }
 
   synchronized Optional<String> rejection() {
     return failure == ConnectFailure.REJECTED ? Optional.of(failureReason) : Optional.empty();
   }
 
-  /** The member has connected to us, so the next attempt need not wait. */
-  synchronized void onSignOfLife() {
+  /** Lets the next attempt start at once, because the member has started or stopped. */
+  synchronized void endBackoff() {
     backoff.reset();
     retryNanos = ticker.nanos();
   }
@@ -161,6 +184,7 @@ final class PeerLink {
     final ClientConnection connection = new ClientConnection(this);
     private final RemoteMember remote;
     private boolean opened;
+    private long openedNanos;
 
     ConnectionAttempt(RemoteMember remote) {
       this.remote = remote;
@@ -171,7 +195,8 @@ final class PeerLink {
       synchronized (PeerLink.this) {
         opened = true;
         hasConnected = true;
-        wasLastAttemptClosed = false;
+        openedNanos = ticker.nanos();
+        lastAttempt = ConnectFailure.INCONCLUSIVE;
         failure = ConnectFailure.INCONCLUSIVE;
         backoff.reset();
       }
@@ -182,7 +207,7 @@ final class PeerLink {
     @Override
     public void onConnectFailed(ConnectFailure found, String reason) {
       synchronized (PeerLink.this) {
-        wasLastAttemptClosed = found == ConnectFailure.CLOSED;
+        lastAttempt = found;
         // A TLS alert can be overtaken by a connection reset, which must not hide the rejection.
         if (found == ConnectFailure.NOT_RUNNING || found == ConnectFailure.REJECTED) {
           failure = found;
@@ -214,6 +239,12 @@ final class PeerLink {
       // Do not log the same reason again and again.
       if (isChange) {
         log.debug("not connected other={} address={} reason={}", member, remote.address(), reason);
+      }
+      if (!opened) {
+        observer.onMissed(member);
+      } else if (ticker.nanos() - openedNanos >= RECONNECT_MIN.toNanos()) {
+        // The observer may reconnect, which must not spin if each connection ends at once.
+        observer.onLost(member);
       }
     }
 

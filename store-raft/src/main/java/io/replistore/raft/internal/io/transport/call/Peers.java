@@ -48,10 +48,12 @@ public final class Peers implements AutoCloseable {
   /** Links to addresses whose member is unknown. */
   private final Map<String, PeerLink> linksByAddress = new ConcurrentHashMap<>();
 
+  private final Presence presence = new Presence();
   private final AtomicLong ids = new AtomicLong();
   private final Sweep sweep;
   private final Sweep idleSweep;
   private volatile List<String> kept = List.of();
+  private volatile Consumer<String> onGone = member -> {};
   private volatile boolean closed;
 
   private Peers(
@@ -90,12 +92,12 @@ public final class Peers implements AutoCloseable {
   private ConnectionListener accept(LocalMember local, String from) {
     PeerLink link = links.get(from);
     if (link != null) {
-      link.onSignOfLife();
+      link.endBackoff();
       if (kept.contains(from)) {
         link.connect();
       }
     }
-    return new ServerConnection(from, handler, failures, local.isNameTaken());
+    return new ServerConnection(from, handler, failures, local.isNameTaken(), presence);
   }
 
   /**
@@ -119,7 +121,7 @@ public final class Peers implements AutoCloseable {
     }
   }
 
-  /** Connects to {@code members} now, and whenever one of them connects to this member. */
+  /** Connects to {@code members} now, and whenever one of them connects or disconnects. */
   public void keepConnected(List<String> members) {
     kept = members;
     if (!closed) {
@@ -156,7 +158,9 @@ public final class Peers implements AutoCloseable {
       String member, int type, byte[] body, Duration timeout, CallListener listener)
       throws CallFailedException {
     PeerLink link =
-        hasBacklog(member) ? bypasses.computeIfAbsent(member, this::newLink) : link(member);
+        hasBacklog(member)
+            ? bypasses.computeIfAbsent(member, key -> newLink(key, PeerLink.Observer.NONE))
+            : link(member);
     call(link, type, body, timeout, listener);
   }
 
@@ -169,7 +173,10 @@ public final class Peers implements AutoCloseable {
     RemoteMember anybody = new RemoteMember(address, "");
     PeerLink link =
         linksByAddress.computeIfAbsent(
-            address, key -> new PeerLink(port, key, name -> Optional.of(anybody), ticker));
+            address,
+            key ->
+                new PeerLink(
+                    port, key, name -> Optional.of(anybody), ticker, PeerLink.Observer.NONE));
     call(link, type, body, timeout, listener);
   }
 
@@ -190,11 +197,28 @@ public final class Peers implements AutoCloseable {
 
   private PeerLink link(String member) {
     PeerLink link = links.get(member);
-    return link != null ? link : links.computeIfAbsent(member, this::newLink);
+    return link != null ? link : links.computeIfAbsent(member, key -> newLink(key, presence));
   }
 
-  private PeerLink newLink(String member) {
-    return new PeerLink(port, member, addresses, ticker);
+  private PeerLink newLink(String member, PeerLink.Observer observer) {
+    return new PeerLink(port, member, addresses, ticker, observer);
+  }
+
+  /**
+   * Whether the process of {@code member} seems to have ended: its address refuses connections, and
+   * none of its own connections to this member is open.
+   */
+  public boolean isGone(String member) {
+    PeerLink link = links.get(member);
+    return link != null && link.isRefused() && !presence.incoming.containsKey(member);
+  }
+
+  /**
+   * Calls {@code listener} on the network thread after each attempt to connect that shows a member
+   * to be {@linkplain #isGone gone}. Replaces the previous listener.
+   */
+  public void whenGone(Consumer<String> listener) {
+    onGone = listener;
   }
 
   /** Whether connecting has shown {@code member} to be {@code ConnectFailure.NOT_RUNNING}. */
@@ -269,5 +293,42 @@ public final class Peers implements AutoCloseable {
     closed = true;
     port.close();
     allLinks().forEach(PeerLink::close);
+  }
+
+  /**
+   * Reconnects as soon as a connection ends in either direction. The attempt shows whether the
+   * other member is gone, and shows that member that this one is not.
+   */
+  private final class Presence implements PeerLink.Observer, ServerConnection.Observer {
+    /** The number of open connections from each member that has any. */
+    final Map<String, Integer> incoming = new ConcurrentHashMap<>();
+
+    @Override
+    public void onOpened(String member) {
+      incoming.merge(member, 1, Integer::sum);
+    }
+
+    @Override
+    public void onClosed(String member) {
+      if (incoming.computeIfPresent(member, (key, open) -> open > 1 ? open - 1 : null) == null) {
+        onLost(member);
+      }
+    }
+
+    @Override
+    public void onLost(String member) {
+      if (!closed && kept.contains(member)) {
+        PeerLink link = link(member);
+        link.endBackoff();
+        link.connect();
+      }
+    }
+
+    @Override
+    public void onMissed(String member) {
+      if (isGone(member)) {
+        onGone.accept(member);
+      }
+    }
   }
 }

@@ -23,6 +23,7 @@ final class ServerConnection implements ConnectionListener {
   private final RequestHandler handler;
   private final FailureLog failures;
   private final BooleanSupplier isNameTaken;
+  private final Observer observer;
   private @Nullable SerialExecutor ordered;
   private volatile @Nullable Connection connection;
 
@@ -35,8 +36,20 @@ final class ServerConnection implements ConnectionListener {
   @GuardedBy("this")
   private boolean paused;
 
+  /** Notified on the network thread when the connection from a member opens and closes. */
+  interface Observer {
+    void onOpened(String member);
+
+    void onClosed(String member);
+  }
+
   ServerConnection(
-      String member, RequestHandler handler, FailureLog failures, BooleanSupplier isNameTaken) {
+      String member,
+      RequestHandler handler,
+      FailureLog failures,
+      BooleanSupplier isNameTaken,
+      Observer observer) {
+    this.observer = observer;
     this.member = member;
     this.isNameTaken = isNameTaken;
     this.handler = handler;
@@ -46,11 +59,15 @@ final class ServerConnection implements ConnectionListener {
   @Override
   public void onOpen(Connection opened) {
     connection = opened;
+    observer.onOpened(member);
   }
 
   @Override
   public void onClosed(String reason) {
-    connection = null;
+    if (connection != null) {
+      connection = null;
+      observer.onClosed(member);
+    }
   }
 
   @Override

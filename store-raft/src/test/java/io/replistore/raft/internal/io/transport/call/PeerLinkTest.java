@@ -20,7 +20,8 @@ import org.junit.jupiter.api.Test;
 class PeerLinkTest {
   private final ManualTicker ticker = new ManualTicker();
   private final List<Boolean> mayReconnectAtMiss = new ArrayList<>();
-  private final PeerLink link = new PeerLink(new SlowPort(), "a:1", new Book(), ticker);
+  private final PeerLink link =
+      new PeerLink(new SlowPort(), "a:1", new Book(), ticker, PeerLink.Observer.NONE);
 
   private final class Book implements AddressBook {
     @Override

@@ -17,6 +17,7 @@ import io.replistore.raft.internal.io.transport.call.RequestHandler;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -47,12 +48,22 @@ final class TcpEnds implements AutoCloseable {
 
   /** Opens a member of the cluster "test" on a free port, and returns its address. */
   Peers open(String name, String address, Optional<TlsConfig> tls, TcpLimits limits) {
+    return open(name, address, tls, limits, there -> Optional.of(new RemoteMember(there, "")));
+  }
+
+  /** Opens a member that calls the others by their names in {@code addresses}. */
+  Peers open(String name, Map<String, String> addresses, Optional<TlsConfig> tls) {
+    AddressBook byName = other -> Optional.of(new RemoteMember(addresses.get(other), other));
+    return open(name, addresses.get(name), tls, LIMITS, byName);
+  }
+
+  private Peers open(
+      String name, String address, Optional<TlsConfig> tls, TcpLimits limits, AddressBook others) {
     Optional<Tls> engines = tls.map(config -> new ContextTls(config::sslContext));
     int port = Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
     LocalMember local = new LocalMember("test", name, address, "127.0.0.1", port);
     TcpNetwork network = new TcpNetwork(limits, engines, rejections::add);
-    AddressBook anyMember = there -> Optional.of(new RemoteMember(there, ""));
-    Peers peers = Peers.open(network, local, anyMember, new Echo(), ticker);
+    Peers peers = Peers.open(network, local, others, new Echo(), ticker);
     opened.add(peers);
     return peers;
   }
