@@ -14,9 +14,6 @@ import java.lang.annotation.Target;
  * the start if the cluster has more than one member.
  *
  * <pre>{@code
- * <p>If the context of the only instance is paused for up to 5 minutes, a job with fixed times then
- * runs its latest tick, and the earlier ones are missed. With {@link #catchUp}, it runs every tick.
- *
  * @Scheduled(fixedDelay = 10_000)
  * @OnLeader("billing")
  * void bill() {
@@ -84,6 +81,9 @@ import java.lang.annotation.Target;
  * the job, pass the bean to Spring's processor of {@code @Scheduled} again. As with {@code cron =
  * "-"}, the ticks in between are neither missed nor made up. An interval still counts from the last
  * run. The time for which the bean is removed counts as downtime instead.
+ *
+ * <p>If the context of the only instance is paused for up to 5 minutes, a job with fixed times then
+ * runs its latest tick, and the earlier ones are missed. With {@link #catchUp}, it runs every tick.
  *
  * <p><b>Early beans.</b> The annotation works in a bean cycle, and in a bean that a {@code
  * BeanPostProcessor} needs. Where Spring would bypass the proxy or ignore {@code @Scheduled}, the
