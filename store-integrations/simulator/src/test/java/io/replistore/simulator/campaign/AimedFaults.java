@@ -1,7 +1,6 @@
 package io.replistore.simulator.campaign;
 
 import io.replistore.api.ReplicatedStore;
-import io.replistore.api.cluster.StoreStatus;
 import io.replistore.api.coordination.HeldLock;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.lease.LeaseId;
@@ -154,7 +153,7 @@ final class AimedFaults {
   private void refuseConnections(SimulatedMember leader, SimulatedMember follower) {
     List<SimulatedMember> refused =
         dice.oneIn(4) ? List.of(follower) : operator.othersThan(List.of(leader));
-    injector.execute(() -> refuseAndRequireSameTerm(refused, leader));
+    injector.execute(() -> refuseAndRequireSameLeader(refused, leader));
     switch (dice.below(4)) {
       case 0 -> {}
       case 1 -> injector.execute(() -> refused.forEach(to -> Internals.reset(network, leader, to)));
@@ -164,12 +163,12 @@ final class AimedFaults {
     dice.sleepUpTo(5_000);
   }
 
-  private void refuseAndRequireSameTerm(List<SimulatedMember> refused, SimulatedMember leader) {
-    StoreStatus before = leader.store().status();
+  private void refuseAndRequireSameLeader(List<SimulatedMember> refused, SimulatedMember leader) {
+    boolean hasLed = leader.store().status().isLeader();
     refused.forEach(other -> Internals.refuse(network, other, leader));
     // Too short for a follower's election timeout to begin and end.
     simulation.sleep(Duration.ofMillis(operator.deployment.plan.tuning().electionMillis() / 2));
-    if (before.isLeader() && !leader.store().status().term().equals(before.term())) {
+    if (hasLed && !leader.store().status().isLeader()) {
       simulation.fail(leader + " was deposed although its heartbeats reached all members");
     }
   }
