@@ -93,6 +93,40 @@ class SlowElectionTest {
     }
   }
 
+  @Simulated(seeds = 2)
+  void leaderHangsWhileAVoterNeedsItsLog_theOtherTwoServeWithin10Seconds(Simulation unused) {
+    start(3);
+    SimulatedMember leader = cluster.leader();
+    List<SimulatedMember> followers = followers();
+    followers.get(0).stop();
+    for (int i = 0; i < 8; i++) {
+      // More than the tail of the log that the leader keeps in memory.
+      leader.call(() -> leader.store().kv().put("/large", "v".repeat(512 << 10)));
+    }
+
+    LastingFault.HUNG_READS.inject(simulation.network(), leader, followers);
+    LastingFault.HUNG_DISK.inject(simulation.network(), leader, followers);
+    followers.get(0).restart();
+    simulation.sleep(Duration.ofSeconds(1));
+
+    assertThat(timeUntil(() -> put(followers.get(1)))).isLessThan(Duration.ofSeconds(6));
+    leader.kill();
+  }
+
+  @Simulated(seeds = 1)
+  void leaderHangsAndCannotReachAVoter_theOtherTwoServe(Simulation unused) {
+    start(3);
+    SimulatedMember leader = cluster.leader();
+    List<SimulatedMember> followers = followers();
+    simulation.network().cut(leader, followers.get(0));
+    simulation.network().cut(followers.get(0), leader);
+
+    LastingFault.HUNG_DISK.inject(simulation.network(), leader, followers);
+
+    assertThat(timeUntil(() -> put(followers.get(1)))).isLessThan(Duration.ofSeconds(15));
+    leader.kill();
+  }
+
   private void start(int voters) {
     simulation.checkInvariants();
     cluster = simulation.cluster(o -> o.size(voters));

@@ -1,7 +1,9 @@
 package io.replistore.raft.internal.control.health;
 
+import io.replistore.api.cluster.MemberId;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.leaderlease.LeadershipTransfer;
+import io.replistore.raft.internal.common.peers.KnownPeers;
 import io.replistore.raft.internal.io.jraft.JRaftNode;
 import io.replistore.raft.internal.io.jraft.MemberNode;
 import io.replistore.raft.internal.io.jraft.fitness.LeaderFitness;
@@ -27,7 +29,14 @@ public final class Resignation {
   /** A transfer that fails has stopped writes for an election timeout. */
   private static final long PAUSE_NANOS_MAX = Duration.ofMinutes(1).toNanos();
 
+  /**
+   * A leader that hangs for twice the default request timeout completes no write, so an attempt
+   * cannot cost one. The others may reach a voter that this leader cannot.
+   */
+  private static final long HUNG_NANOS = Duration.ofSeconds(10).toNanos();
+
   private final MemberContext context;
+  private final KnownPeers peers;
   private final MemberNode node;
   private final LeadershipTransfer handover;
   private final AtomicBoolean isResigning = new AtomicBoolean();
@@ -37,8 +46,10 @@ public final class Resignation {
   private volatile long attemptedNanos;
   private volatile long pauseNanos;
 
-  public Resignation(MemberContext context, MemberNode node, LeadershipTransfer handover) {
+  public Resignation(
+      MemberContext context, KnownPeers peers, MemberNode node, LeadershipTransfer handover) {
     this.context = context;
+    this.peers = peers;
     this.node = node;
     this.handover = handover;
   }
@@ -59,11 +70,25 @@ public final class Resignation {
         running.successors(context.members().voters()).stream()
             .filter(voter -> voter.isFitterThan(own.nanos()) && running.hasMatched(voter.id()))
             .toList();
-    int promptVoters = fitter.size() + (own.slowsAnyQuorum() ? 0 : 1);
-    boolean gains = !fitter.isEmpty() && promptVoters > context.members().voters().size() / 2;
-    if (gains && isResigning.compareAndSet(false, true)) {
+    if (!fitter.isEmpty() && gains(running, own) && isResigning.compareAndSet(false, true)) {
       context.timing().retries().soon(() -> attempt(running, term, own, fitter));
     }
+  }
+
+  /** Whether the voters that would keep no request waiting form a quorum. */
+  private boolean gains(JRaftNode running, LeaderFitness.Finding own) {
+    List<MemberId> voters = context.members().voters();
+    long prompt = voters.stream().filter(id -> isPrompt(id, running, own)).count();
+    return prompt > voters.size() / 2 || own.nanos() >= HUNG_NANOS;
+  }
+
+  /** A poll counts too, because a read of this leader's log can block its heartbeats to a voter. */
+  private boolean isPrompt(MemberId voter, JRaftNode running, LeaderFitness.Finding own) {
+    if (voter.equals(context.members().self())) {
+      return !own.slowsAnyQuorum();
+    }
+    boolean responds = running.isResponding(voter) || peers.isServing(voter);
+    return responds && running.asSuccessor(voter).isFitterThan(own.nanos());
   }
 
   private void attempt(
@@ -71,7 +96,6 @@ public final class Resignation {
     boolean isRetry = term == attemptedTerm;
     try {
       if (!isRetry) {
-
         log.warn(
             "leader is slow; transferring leadership store={} member={} cause={} delayMillis={}",
             context.members().cluster(),

@@ -215,9 +215,14 @@ public final class JRaftNode implements AutoCloseable {
   public List<Successor> successors(List<MemberId> voters) {
     return voters.stream()
         .filter(id -> !id.equals(members.self()) && isResponding(id))
-        .map(id -> new Successor(id, node.fitness().nanosOf(id), entriesMissingAt(id)))
+        .map(this::asSuccessor)
         .sorted(Successor.BEST_FIRST)
         .toList();
+  }
+
+  /** What this leader has last learned about {@code voter}. Never blocks. */
+  public Successor asSuccessor(MemberId voter) {
+    return new Successor(voter, node.fitness().nanosOf(voter), entriesMissingAt(voter));
   }
 
   /**
