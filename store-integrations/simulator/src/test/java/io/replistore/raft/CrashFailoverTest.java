@@ -217,6 +217,22 @@ class CrashFailoverTest {
     assertLeaderStays();
   }
 
+  @Test
+  void refusal_distantLeadersOwnConnectionsAreResetToo_leaderStays() {
+    start(3, "");
+    Duration oneWay = Duration.ofMillis(50);
+    for (SimulatedMember follower : followers) {
+      network.delay(leader, follower, oneWay, oneWay);
+      network.delay(follower, leader, oneWay, oneWay);
+    }
+    simulation.sleep(Duration.ofSeconds(10));
+
+    followers.forEach(follower -> Internals.refuse(network, follower, leader));
+    followers.forEach(follower -> Internals.reset(network, leader, follower));
+
+    assertLeaderStays();
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {3, 5})
   void refusal_minorityLosesTheLeaderCompletely_leaderStays(int voters) {

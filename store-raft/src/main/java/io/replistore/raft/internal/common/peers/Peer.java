@@ -95,6 +95,11 @@ public record Peer(
     return poll == null ? LatePolls.NONE : poll.late();
   }
 
+  /** The shortest of its last polls; zero if it has never responded. */
+  public Duration roundTrip() {
+    return Duration.ofNanos(late().roundTrips().stream().min(Long::compare).orElse(0L));
+  }
+
   /** How often it has responded late in the last minute; at most 20. */
   public long latePolls(long now) {
     return late().recent(now).count();

@@ -5,6 +5,7 @@ import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.io.jraft.timer.RaftTimers;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.PeerId;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -26,6 +27,9 @@ import java.util.function.BooleanSupplier;
 public final class CrashFailover {
   /** A tick is this part of the election timeout: 10 ms by default. */
   private static final int TICKS = 40;
+
+  /** For TCP, TLS and the handshake. The ticks begin after this many round trips. */
+  private static final int ROUND_TRIPS_TO_RECONNECT = 3;
 
   /** Until this tick, a live leader whose connections were reset can reconnect. */
   private static final int EXPIRY_TICK = 3;
@@ -64,12 +68,17 @@ public final class CrashFailover {
   /**
    * Called when the process of any member seems to be gone. Never blocks.
    *
+   * @param roundTrip to that member
    * @param isGone whether that is still so
    */
-  public void onGone(MemberId member, BooleanSupplier isGone) {
+  public void onGone(MemberId member, Duration roundTrip, BooleanSupplier isGone) {
     Suspect suspect = new Suspect(member, node.currentTerm(), isGone);
     if (suspect.term == termWithoutLease && members.isVoter()) {
-      schedule(0, () -> begin(suspect));
+      Future<?> unused =
+          timers.schedule(
+              () -> begin(suspect),
+              ROUND_TRIPS_TO_RECONNECT * roundTrip.toNanos(),
+              TimeUnit.NANOSECONDS);
     }
   }
 
@@ -84,9 +93,12 @@ public final class CrashFailover {
     // Under the lock, so that a successor cannot expire in place of the suspect.
     node.writeLock().lock();
     try {
-      isTicking =
-          tick < TICKS && node.currentTerm() == suspect.term && suspect.isGone.getAsBoolean();
+      boolean isGone = suspect.isGone.getAsBoolean();
+      isTicking = tick < TICKS && node.currentTerm() == suspect.term && isGone;
       if (!isTicking) {
+        if (!isGone && tick > EXPIRY_TICK) {
+          node.renewLeader(); // The next heartbeat may be a third of a timeout away.
+        }
         return;
       }
       if (tick >= EXPIRY_TICK) {
@@ -98,7 +110,7 @@ public final class CrashFailover {
     if (isOwnTurn(suspect, tick - FIRST_TURN_TICK)) {
       node.electionTimeoutTask().run();
     }
-    schedule(1, () -> tick(suspect, tick + 1));
+    afterOneTick(() -> tick(suspect, tick + 1));
   }
 
   private boolean isOwnTurn(Suspect suspect, int ticksSinceFirstTurn) {
@@ -114,8 +126,8 @@ public final class CrashFailover {
         && ticksSinceFirstTurn % (survivors.size() * TICKS_PER_TURN) == rank * TICKS_PER_TURN;
   }
 
-  private void schedule(int ticks, Runnable task) {
+  private void afterOneTick(Runnable task) {
     long timeoutNanos = TimeUnit.MILLISECONDS.toNanos(node.getOptions().getElectionTimeoutMs());
-    Future<?> unused = timers.schedule(task, ticks * timeoutNanos / TICKS, TimeUnit.NANOSECONDS);
+    Future<?> unused = timers.schedule(task, timeoutNanos / TICKS, TimeUnit.NANOSECONDS);
   }
 }

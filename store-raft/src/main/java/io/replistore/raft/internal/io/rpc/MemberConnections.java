@@ -101,7 +101,11 @@ public final class MemberConnections implements AutoCloseable {
     if (!context.config().leaderLeaseReads()) {
       CrashFailover failover = node.crashFailover();
       incoming.observeAppends(failover::onAppend);
-      peers.whenGone(member -> failover.onGone(MemberId.of(member), () -> peers.isGone(member)));
+      peers.whenGone(
+          name -> {
+            MemberId member = MemberId.of(name);
+            failover.onGone(member, known.get(member).roundTrip(), () -> peers.isGone(name));
+          });
     }
     incoming.connect(node.service());
   }
