@@ -205,7 +205,9 @@ public final class BoundSession implements SessionSource {
     Deadline deadline = Deadline.inRealTime(timeout);
     try {
       store.leases().withTimeout(timeout).revoke(lease.id());
+      registry.journal().remove(lease.id());
     } catch (LeaseNotFoundException | StoreClosedException e) {
+      registry.journal().remove(lease.id());
       log.debug("closed a session whose lease had already ended", e);
     } catch (NotPermittedException e) {
       // The lease has a key outside of the namespace. The deadline rules out a deadlock.
@@ -217,17 +219,6 @@ public final class BoundSession implements SessionSource {
   }
 
   private CompletableFuture<Void> revokeLater() {
-    return lease
-        .revoke()
-        .whenComplete(
-            (done, failure) -> {
-              if (failure != null) {
-                log.info(
-                    "closed a session without revoking its lease; the lease will expire lease={}"
-                        + " reason={}",
-                    lease.id(),
-                    StoreException.describe(RequestFailures.asStoreException(failure)));
-              }
-            });
+    return registry.revocations().add(lease.revocation());
   }
 }

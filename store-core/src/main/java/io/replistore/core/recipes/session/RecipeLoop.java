@@ -47,6 +47,7 @@ public final class RecipeLoop {
   private final CoalescingTask turn;
   private final Queue<Runnable> events = new ConcurrentLinkedQueue<>();
   private final Backoff backoff = new Backoff();
+  private final Backoff reconnects = Revocations.newBackoff();
   private CompletableFuture<Boolean> paused = CompletableFuture.completedFuture(true);
   private boolean isWaiting;
   private boolean isEnded;
@@ -144,7 +145,20 @@ public final class RecipeLoop {
   /** The same, for a session that was already requested from {@code sessions}. */
   public void awaitSession(
       SessionSource sessions, CompletableFuture<BoundSession> next, Consumer<BoundSession> onOpen) {
-    await(next, onOpen, sessions.isReplaced() ? this::retry : recipe::onStopped);
+    await(next, onOpen, sessions.isReplaced() ? this::retrySession : recipe::onStopped);
+  }
+
+  /**
+   * A leader must return as soon as an outage ends. The short backoff adds little load, because all
+   * recipes of a store share one request for the session.
+   */
+  private void retrySession(StoreException failure) {
+    if (RequestFailures.isUnreached(failure)) {
+      report(failure);
+      pause(reconnects, () -> {});
+    } else {
+      retry(failure);
+    }
   }
 
   /** An attempt has failed. The recipe's next request follows after a backoff. */

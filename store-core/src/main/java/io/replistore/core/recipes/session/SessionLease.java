@@ -28,7 +28,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -77,7 +76,7 @@ public final class SessionLease {
   private final Duration validity;
 
   private final long grantSentNanos;
-  private final Semaphore revocations;
+  private final Revocations revocations;
   private final Consumer<SessionLease> onEnd;
   private final LossSignal loss;
   private final RecipeEvents events;
@@ -120,7 +119,7 @@ public final class SessionLease {
    * A lease that was granted.
    *
    * @param sentNanos when the request for it was sent
-   * @param revocations limits how many lost sessions revoke their leases at a time
+   * @param revocations revokes the lease if the session is lost
    * @param margin how long before the lease can expire it counts as lost
    * @param onEnd called once, when it has ended
    */
@@ -129,7 +128,7 @@ public final class SessionLease {
       RecipeContext context,
       Lease granted,
       long sentNanos,
-      Semaphore revocations,
+      Revocations revocations,
       Duration margin,
       Consumer<SessionLease> onEnd) {
     this.store = store;
@@ -399,22 +398,10 @@ public final class SessionLease {
         dependent.onLeaseEnd(why);
       }
     }
-    if (retainsKeys()) {
-      ticker.schedule(margin, this::revokeUnconfirmed);
-    } else if (why == LossReason.UNCONFIRMED) {
-      revokeUnconfirmed();
+    if (why == LossReason.UNCONFIRMED) {
+      revocations.addAfter(margin, revocation()); // The lease may still exist.
     }
     loss.report();
-  }
-
-  /**
-   * The lease may still exist, and others need not wait for it. A failure is expected here, because
-   * the renewals have failed too.
-   */
-  private void revokeUnconfirmed() {
-    if (revocations.tryAcquire()) {
-      CompletableFuture<?> unused = revoke().whenComplete((done, failure) -> revocations.release());
-    }
   }
 
   private void cancelTimers() {
@@ -434,8 +421,7 @@ public final class SessionLease {
     }
   }
 
-  /** Releases its keys. If the future fails, they expire, because it is no longer renewed. */
-  CompletableFuture<Void> revoke() {
-    return new Revocation(store, id).send();
+  Revocation revocation() {
+    return new Revocation(store, id);
   }
 }

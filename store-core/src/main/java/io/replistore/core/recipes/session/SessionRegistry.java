@@ -22,7 +22,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -35,17 +34,12 @@ import org.slf4j.LoggerFactory;
 public final class SessionRegistry implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(SessionRegistry.class);
 
-  /**
-   * How many leases of lost sessions are being revoked at a time. When thousands are lost together,
-   * the rest expire instead, which costs one log entry per batch rather than one per lease.
-   */
-  static final int REVOCATIONS_MAX = 256;
-
   private final RecipeStore store;
   private final RecipeContext context;
   private final SessionOptions defaults;
   private final SessionGrants grants = new SessionGrants();
-  private final Semaphore revocations = new Semaphore(REVOCATIONS_MAX);
+  private final SessionJournal journal;
+  private final Revocations revocations;
   private final GracePeriod gracePeriod;
   private final Pauses pauses;
   private final Set<SessionLease> kept = ConcurrentHashMap.newKeySet();
@@ -64,9 +58,17 @@ public final class SessionRegistry implements AutoCloseable {
 
   /** The same with other {@link #defaults}. */
   public SessionRegistry(RecipeStore store, RecipeContext context, SessionOptions defaults) {
+    this(store, context, defaults, SessionJournal.NONE);
+  }
+
+  /** The same for a process that records its sessions in {@code journal}. */
+  public SessionRegistry(
+      RecipeStore store, RecipeContext context, SessionOptions defaults, SessionJournal journal) {
     this.defaults = defaults.ttl(limited(defaults.ttl(), context.limits()));
     this.store = store;
     this.context = context;
+    this.journal = journal;
+    this.revocations = new Revocations(context, journal);
     this.gracePeriod = new GracePeriod(store);
     this.pauses = new Pauses(context.ticker());
   }
@@ -87,6 +89,14 @@ public final class SessionRegistry implements AutoCloseable {
   /** Pauses that end early when the store closes. */
   public Pauses pauses() {
     return pauses;
+  }
+
+  SessionJournal journal() {
+    return journal;
+  }
+
+  Revocations revocations() {
+    return revocations;
   }
 
   GracePeriod gracePeriod() {
@@ -205,7 +215,8 @@ public final class SessionRegistry implements AutoCloseable {
       AsyncStore store, Lease granted, long sentNanos, SessionOptions options) {
     SessionLease lease =
         new SessionLease(
-            store, context, granted, sentNanos, revocations, options.safetyMargin(), kept::remove);
+            store, context, granted, sentNanos, revocations, options.safetyMargin(), this::onEnd);
+    journal.add(granted.id(), options.safetyMargin());
     kept.add(lease);
     lease.start();
     if (closed) {
@@ -213,6 +224,21 @@ public final class SessionRegistry implements AutoCloseable {
       throw new StoreClosedException();
     }
     return lease;
+  }
+
+  private void onEnd(SessionLease lease) {
+    kept.remove(lease);
+    if (lease.loss().reason() == LossReason.EXPIRED) {
+      journal.remove(lease.id());
+    }
+  }
+
+  /**
+   * Revokes the lease of a session whose process has ended. What that process had begun, such as a
+   * request to another system, gets {@code safetyMargin} to finish. Does not block.
+   */
+  public void revokeOrphan(LeaseId lease, Duration safetyMargin) {
+    revocations.addAfter(safetyMargin, new Revocation(store.async(), lease));
   }
 
   /** Ends all sessions, because their leases belong to a history that no longer exists. */
@@ -225,10 +251,11 @@ public final class SessionRegistry implements AutoCloseable {
   public void close() {
     closed = true;
     pauses.close();
+    revocations.close();
     List<CompletableFuture<Void>> revoked =
         kept.stream()
             .filter(lease -> lease.end(LossReason.STORE_CLOSED))
-            .map(SessionLease::revoke)
+            .map(lease -> lease.revocation().send())
             .toList();
     whenClosed.complete(null);
     context.events().flush();

@@ -206,6 +206,42 @@ class SessionFaultTest extends ScriptedFixture {
   }
 
   @Test
+  void close_duringAnOutage_revokesUntilTheStoreResponds_S8_16() {
+    Session session = recipes.openSession();
+    script.reject("leases.revoke", new NoLeaderException());
+    script.reject("async.leases.revoke", new NoLeaderException());
+    script.reject("async.leases.revoke", new IndeterminateException("timed out"));
+    session.close();
+    assertThat(leases()).containsExactly(session.lease());
+
+    clock.advance(Duration.ofSeconds(1));
+
+    assertThat(leases()).isEmpty();
+    assertThat(ticker.scheduled()).isZero();
+  }
+
+  @Test
+  void revocation_isRejectedPermanently_isNotRetried() {
+    script.reject("leases.revoke", new NoLeaderException());
+    script.reject("async.leases.revoke", new StoreClosedException());
+    recipes.openSession().close();
+    assertThat(ticker.scheduled()).isZero();
+  }
+
+  @Test
+  void storeClose_whileRevocationsWait_leavesNoTimer() {
+    script.reject("async.leases.revoke", new NoLeaderException());
+    registry.revokeOrphan(LeaseId.of(7), Duration.ZERO);
+    registry.revokeOrphan(LeaseId.of(8), LONG);
+    assertThat(ticker.scheduled()).isEqualTo(2);
+
+    registry.close();
+    registry.revokeOrphan(LeaseId.of(9), LONG);
+
+    assertThat(ticker.scheduled()).isZero();
+  }
+
+  @Test
   void close_timesOutWithoutALeader_laterOnesDoNotWaitUntilThereIsOne() {
     script.setHasLeader(false);
     assertThat(registry.gracePeriod().next()).hasSeconds(2);

@@ -24,7 +24,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -40,11 +39,11 @@ class SessionLeaseTest {
   private final CompletableFuture<LeaseRevoked> revocation = new CompletableFuture<>();
   private final List<LossReason> losses = new ArrayList<>();
   private final List<SessionLease> ended = new ArrayList<>();
-  private final Semaphore revocations = new Semaphore(1);
+  private final RecipeContext context = TestContexts.of(Runnable::run, clock);
+  private final Revocations revocations = new Revocations(context, SessionJournal.NONE);
   private final SessionLease lease = grantedAtZero();
 
   private SessionLease grantedAtZero() {
-    RecipeContext context = TestContexts.of(Runnable::run, clock);
     AsyncLeases leases = new SlowLeases();
     AsyncStore store =
         (AsyncStore)
@@ -167,14 +166,32 @@ class SessionLeaseTest {
 
   @Test
   void manyAreLostTogether_onlyAFewAreRevokedAtATime() {
-    grantedAtZero().start();
-    advanceTo(12);
-    assertThat(ended).hasSize(2);
-    assertThat(revoked).hasSize(1);
+    loseSessions(1_000);
+    advanceTo(20);
+    assertThat(revoked).hasSize(Revocations.IN_FLIGHT_MAX);
+
+    revocation.complete(null);
+
+    assertThat(revoked).hasSize(1_000);
+  }
+
+  @Test
+  void manyAreLostTogether_revocationsFail_oneIsRetriedPerBackoff() {
+    loseSessions(1_000);
+    revoked.clear();
 
     revocation.completeExceptionally(new DeadlineExceededException(TTL));
+    clock.advance(Revocations.BACKOFF_MAX.multipliedBy(100));
 
-    assertThat(revocations.availablePermits()).isOne();
+    assertThat(revoked).hasSizeBetween(100, 210);
+  }
+
+  private void loseSessions(int count) {
+    for (int i = 1; i < count; i++) {
+      grantedAtZero().start();
+    }
+    advanceTo(12);
+    assertThat(ended).hasSize(count);
   }
 
   @Test

@@ -318,6 +318,10 @@ class MixedCampaignTest {
     }
     onEachInstance(ledger::verify);
     operator.inTime(changes::awaitSettled);
+    // The autopilot would replace an isolated member.
+    if (!plan.hasAutopilot() && operator.voters().size() >= 3) {
+      AbandonedSessions.checkAny(operator);
+    }
     if (mayAddIncident && dice.oneIn(12)) {
       disasters.leaveLastCopyOnLearner();
     } else if (mayAddIncident) {
