@@ -63,6 +63,7 @@ public final class RaftStoreConfig {
   private final Duration requestTimeout;
   private final Duration sessionTtl;
   private final Duration sessionSafetyMargin;
+  private final boolean revokesPredecessorSessions;
   private final Duration electionTimeout;
   private final long snapshotEntries;
   private final long snapshotLogBytes;
@@ -104,6 +105,7 @@ public final class RaftStoreConfig {
     this.requestTimeout = builder.requestTimeout;
     this.sessionTtl = builder.sessionTtl;
     this.sessionSafetyMargin = builder.sessionSafetyMargin;
+    this.revokesPredecessorSessions = builder.revokesPredecessorSessions;
     this.electionTimeout = builder.electionTimeout;
     this.snapshotEntries = builder.snapshotEntries;
     this.snapshotLogBytes = builder.snapshotLogBytes;
@@ -239,6 +241,15 @@ public final class RaftStoreConfig {
    */
   public Duration sessionSafetyMargin() {
     return sessionSafetyMargin;
+  }
+
+  /**
+   * Whether this member revokes the sessions of a crashed process that had its data directory.
+   *
+   * @since 0.8.0
+   */
+  public boolean revokesPredecessorSessions() {
+    return revokesPredecessorSessions;
   }
 
   /**
@@ -452,6 +463,7 @@ public final class RaftStoreConfig {
             "requestTimeout=" + requestTimeout,
             "sessionTtl=" + sessionTtl,
             "sessionSafetyMargin=" + sessionSafetyMargin,
+            "revokesPredecessorSessions=" + revokesPredecessorSessions,
             "electionTimeout=" + electionTimeout,
             "snapshotEntries=" + snapshotEntries,
             "snapshotLogBytes=" + snapshotLogBytes,
@@ -498,6 +510,7 @@ public final class RaftStoreConfig {
     private Duration requestTimeout = StoreSettings.REQUEST_TIMEOUT_DEFAULT;
     private Duration sessionTtl = SessionOptions.DEFAULT.ttl();
     private Duration sessionSafetyMargin = Duration.ZERO;
+    private boolean revokesPredecessorSessions;
     private Duration electionTimeout = Duration.ofMillis(400);
     private long snapshotEntries = 100_000;
     private long snapshotLogBytes = 256L << 20;
@@ -854,6 +867,29 @@ public final class RaftStoreConfig {
      */
     public Builder sessionSafetyMargin(Duration margin) {
       sessionSafetyMargin = Objects.requireNonNull(margin, "margin");
+      return this;
+    }
+
+    /**
+     * After a crash, revokes the sessions of the previous process, so that its locks, leaderships,
+     * claims and ephemeral keys are released before their TTL. Off by default. Both processes must
+     * have this option.
+     *
+     * <p>The member acts only on proof that the previous process has ended: it holds the lock on
+     * the same file of the data directory, under the same running Linux kernel, on a local file
+     * system. After a reboot, on a copied or moved volume, on a network file system, and on other
+     * operating systems, the sessions expire as usual. Leases that the application has granted
+     * itself are never revoked.
+     *
+     * <p>Work can outlive its process, as a request to another system or a child process does. Each
+     * session is therefore revoked only when its {@linkplain #sessionSafetyMargin safety margin}
+     * has passed since the restart. Do not use this option if unfenced work relies on the whole
+     * TTL, if another process renews the lease of a session, or if running machines are cloned.
+     *
+     * @since 0.8.0
+     */
+    public Builder revokesPredecessorSessions() {
+      revokesPredecessorSessions = true;
       return this;
     }
 

@@ -25,6 +25,7 @@ import io.replistore.api.kv.TxnOptions;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.kv.TxnResult;
 import io.replistore.api.lease.AsyncLeases;
+import io.replistore.api.lease.LeaseId;
 import io.replistore.api.lease.Leases;
 import io.replistore.api.maintenance.Maintenance;
 import io.replistore.api.watch.Watches;
@@ -192,12 +193,18 @@ public final class StoreEngine implements ReplicatedStore {
                 state.duties(),
                 new RecipeEvents(state.timings(), state.ticker()),
                 LessorRenewals.of(state, seams.leases())),
-            settings.sessions());
+            settings.sessions(),
+            state.host().sessionJournal());
     sessions.common(RejectedConfigs.class, state::rejectedConfigs); // for the views to report to
     this.recipes = new Recipes(sessions);
     this.closing =
         new CloseOnce(
             this::end, () -> state.hub().isInsideListener() || seams.isWaitedFor().getAsBoolean());
+  }
+
+  /** See {@link SessionRegistry#revokeOrphan}. */
+  public void revokeOrphanedSession(LeaseId lease, Duration safetyMargin) {
+    sessions.revokeOrphan(lease, safetyMargin);
   }
 
   private RecipeStore newRecipeStore(

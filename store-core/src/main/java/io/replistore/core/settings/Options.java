@@ -77,6 +77,7 @@ public final class Options {
           option("snapshot-entries", "snapshotEntries", LONG, RAFT).lenient(),
           option("snapshot-log-bytes", "snapshotLogBytes", SIZE, RAFT).lenient(),
           option("reserves-for-long-keys", "reservesForLongKeys", FLAG, RAFT),
+          option("revokes-predecessor-sessions", "revokesPredecessorSessions", FLAG, RAFT),
           option("snapshot-bytes-per-second", "snapshotBytesPerSecond", SIZE, RAFT).lenient(),
           option("rocks-db-memory-bytes", "rocksDbMemoryBytes", SIZE, RAFT).lenient(),
           option("cache-bytes", "cacheBytes", SIZE, RAFT).lenient(),

@@ -76,6 +76,11 @@ public final class Internals {
     process.disk().drive().setSyncListener(() -> {});
   }
 
+  /** Like {@link SimulatedProcess#kill}, but the caller decides whether the machine reboots. */
+  public static void kill(SimulatedProcess process, boolean losesPower) {
+    process.end(losesPower ? "loses power" : "is killed", losesPower);
+  }
+
   /** How many writes to its disk have failed since {@code process} started. */
   public static int failedWrites(SimulatedProcess process) {
     return process.disk().drive().allFailedWrites();

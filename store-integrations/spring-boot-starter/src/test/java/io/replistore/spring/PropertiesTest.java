@@ -129,6 +129,7 @@ class PropertiesTest {
           snapshot-entries,          500,        snapshotEntries=500
           snapshot-log-bytes,        1MB,        snapshotLogBytes=1048576
           reserves-for-long-keys,    true,       reservesForLongKeys=true
+          revokes-predecessor-sessions, true,    revokesPredecessorSessions=true
           snapshot-bytes-per-second, 2MB,        snapshotBytesPerSecond=2097152
           rocksdb-memory-bytes,      16MB,       rocksDbMemoryBytes=16777216
           cache-bytes,               0,          cacheBytes=0

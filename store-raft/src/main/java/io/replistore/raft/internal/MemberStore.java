@@ -20,6 +20,7 @@ import io.replistore.core.engine.state.Quota;
 import io.replistore.core.frontend.StoreSettings;
 import io.replistore.core.health.DataCheck;
 import io.replistore.core.members.MemberEntry;
+import io.replistore.core.recipes.session.SessionJournal;
 import io.replistore.core.storage.OrderedStorage;
 import io.replistore.core.storage.memory.InMemoryStorage;
 import io.replistore.core.threads.StoreThreads;
@@ -83,7 +84,8 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
   private final LocalState state;
   private final Supervisor supervisor;
   private final ClusterView cluster;
-  private final ReplicatedStore store;
+  private final StoreEngine store;
+  private final Optional<RecordedSessions> sessions;
 
   // Replaced by the supervisor's thread.
   private volatile MemberDisk disk;
@@ -125,6 +127,7 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
       addLimited(() -> disk.close());
       threads = new StoreThreads(threadPrefix(), 2, environment.gate()::pass);
       closer.add(() -> deadline.runInOrder(threads::close));
+      sessions = RecordedSessions.of(config, disk.sessions(), threads.callbacks());
       raftThreads = newRaftThreads();
       addLimited(() -> raftThreads.close());
       leaseClock = new LeaseClockSwitch(threads.ticker(), config);
@@ -148,6 +151,7 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
       closer.add(failures::close);
       failures.stopBy(supervisor::onError);
       supervisor.start(recovery.flatMap(forced -> forced.plan(assembly().survivor())));
+      sessions.ifPresent(recorded -> recorded.forEachInherited(store::revokeOrphanedSession));
     } catch (CorruptionException e) {
       closer.run();
       throw Supervisor.withRemedy(e, config);
@@ -351,6 +355,11 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
   }
 
   @Override
+  public SessionJournal sessionJournal() {
+    return sessions.isPresent() ? sessions.get() : SessionJournal.NONE;
+  }
+
+  @Override
   public DataCheck dataCheck() {
     return assembly().control().corruptionCheck();
   }
@@ -404,6 +413,7 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
           whileClosed.run();
           damage = null;
           disk = openDisk();
+          sessions.ifPresent(recorded -> recorded.moveTo(disk.sessions()));
           return reopenState();
         });
     lifecycle.fire(Event.REOPEN);

@@ -4,6 +4,7 @@ import io.replistore.api.cluster.Alarm;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.duty.DutyStorage;
 import io.replistore.core.health.DataCheck;
+import io.replistore.core.recipes.session.SessionJournal;
 import java.time.Duration;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -59,6 +60,11 @@ public interface Host {
   /** Where the state of duties outlives the process. */
   default DutyStorage dutyStorage() {
     return DutyStorage.NONE;
+  }
+
+  /** Where the sessions are recorded for the next process. */
+  default SessionJournal sessionJournal() {
+    return SessionJournal.NONE;
   }
 
   /** The check that raises {@link Alarm#CORRUPT} and precedes scheduled backups. */

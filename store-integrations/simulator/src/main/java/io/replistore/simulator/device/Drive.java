@@ -80,6 +80,8 @@ public final class Drive implements TaskGroup.Disk {
   private long writeNanosMax;
   private long hangNanos = NEVER;
   private @Nullable Task hanging;
+  private int processes;
+  private int boots;
   private int failedWrites;
   private int earlierFailedWrites;
   private boolean isDamaged;
@@ -378,6 +380,7 @@ public final class Drive implements TaskGroup.Disk {
     } catch (Exception e) {
       throw new IllegalStateException("cannot release the files of a killed process", e);
     } finally {
+      processes++;
       databases.clear();
       cache.closeAll(this);
       earlierFailedWrites += failedWrites;
@@ -385,8 +388,19 @@ public final class Drive implements TaskGroup.Disk {
     }
   }
 
+  /** Changes with each power failure. */
+  String bootId() {
+    return "boot-" + boots;
+  }
+
+  /** Changes whenever the process ends. */
+  String processId() {
+    return "process-" + processes;
+  }
+
   /** Follows {@link #crash}, and returns whether unsynced changes to files were lost. */
   public boolean losePower() {
+    boots++;
     CodeHooks.beginQuiet();
     try {
       durable.beforePowerFailure();

@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The hooks in Replistore itself, which needs no code for being simulated. */
 public final class StoreHooks {
+  private static final String LOCK_IDENTITY = "io.replistore.raft.internal.io.disk.LockIdentity";
+
   private StoreHooks() {}
 
   /** Gives each member that {@code RaftStore.open} opens the simulated network. */
@@ -43,6 +45,22 @@ public final class StoreHooks {
   public static long fileBytes(long realBytes) {
     Volume volume = volume();
     return volume == null ? realBytes : volume.dataBytes();
+  }
+
+  /** Each simulated process has a machine of its own, with a local file system. */
+  @Hook(value = BEFORE, type = LOCK_IDENTITY)
+  public static @Nullable String bootId() {
+    return SystemHooks.disk() instanceof Drive drive ? drive.bootId() : null;
+  }
+
+  @Hook(value = BEFORE, type = LOCK_IDENTITY)
+  public static @Nullable String processId() {
+    return SystemHooks.disk() instanceof Drive drive ? drive.processId() : null;
+  }
+
+  @Hook(value = BEFORE, type = LOCK_IDENTITY)
+  public static @Nullable String fileSystem(Path root) {
+    return SystemHooks.disk() instanceof Drive ? "ext4" : null;
   }
 
   private static @Nullable Volume volume() {

@@ -21,6 +21,7 @@ record Tuning(
     int snapshotLogBytes,
     int corruptionCheckMillis,
     int sessionTtlSeconds,
+    boolean revokesPredecessorSessions,
     OptionalInt cacheBytes,
     boolean hasLeastMemory,
     boolean fillsLogMemory,
@@ -35,6 +36,7 @@ record Tuning(
           256 << 20,
           3_600_000,
           15,
+          false,
           OptionalInt.empty(),
           false,
           false,
@@ -70,6 +72,7 @@ record Tuning(
         !fillsLogMemory && dice.oneIn(30) ? 80_000 : 256 << 20,
         dice.oneIn(3) ? dice.oneOf(0, 500, 3_000, 3_000, 3_000) : 3_600_000,
         dice.oneOf(3, 3, 3, 9, 15),
+        dice.oneIn(2),
         dice.either(OptionalInt.empty(), OptionalInt.of(dice.oneOf(0, 4_000))),
         fillsLogMemory || dice.oneIn(3),
         fillsLogMemory,
@@ -136,6 +139,9 @@ record Tuning(
     cacheBytes.ifPresent(config::cacheBytes);
     if (leaderLeaseReads) {
       config.leaderLeaseReads();
+    }
+    if (revokesPredecessorSessions) {
+      config.revokesPredecessorSessions();
     }
     if (hasLeastMemory) {
       config.memoryBytes(LEAST_MEMORY_BYTES);

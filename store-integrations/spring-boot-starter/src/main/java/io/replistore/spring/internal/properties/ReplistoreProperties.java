@@ -72,6 +72,8 @@ import org.springframework.util.unit.DataSize;
  *     clock drift. The same for all instances.
  * @param snapshotEntries Number of applied entries after which a snapshot is taken.
  * @param snapshotLogBytes Size of applied entries after which a snapshot is taken.
+ * @param revokesPredecessorSessions Whether a member that restarts after a crash on the same
+ *     machine revokes the sessions of the previous process.
  * @param reservesForLongKeys Whether puts are rejected before the keys become too large to be
  *     deleted on this instance's volume.
  * @param snapshotBytesPerSecond Rate limit for sending a snapshot.
@@ -126,6 +128,7 @@ public record ReplistoreProperties(
     @DefaultValue("false") boolean leaderLeaseReads,
     @Nullable Long snapshotEntries,
     @Nullable DataSize snapshotLogBytes,
+    @DefaultValue("false") boolean revokesPredecessorSessions,
     @DefaultValue("false") boolean reservesForLongKeys,
     @Nullable DataSize snapshotBytesPerSecond,
     @Nullable DataSize rocksDbMemoryBytes,

@@ -259,6 +259,7 @@ final class DataDirectory implements AutoCloseable {
                 DutyFile.NAME,
                 DutyFile.OVERLAP,
                 DutyFile.CHECK));
+    kept.add(SessionFile.NAME);
     if (identity.version() != ClusterVersion.CURRENT) {
       kept.add(UpgradeFile.NAME);
     }

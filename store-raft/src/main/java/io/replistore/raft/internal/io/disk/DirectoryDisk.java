@@ -17,6 +17,7 @@ import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.common.wire.ClusterId;
 import io.replistore.raft.internal.io.jraft.DataMarks;
 import io.replistore.raft.internal.io.jraft.MemberDisk;
+import io.replistore.raft.internal.io.jraft.SessionStorage;
 import io.replistore.raft.internal.io.jraft.UpgradeStorage;
 import io.replistore.raft.shaded.alipay.sofa.jraft.JRaftServiceFactory;
 import java.io.IOException;
@@ -41,6 +42,7 @@ public final class DirectoryDisk implements MemberDisk {
   private final DutyFile duties;
   private final DutyFile overlap;
   private final DutyFile restartGap;
+  private final SessionFile sessions;
   private volatile @Nullable RocksDbStorage state;
   private volatile @Nullable LogCheck log;
 
@@ -50,6 +52,7 @@ public final class DirectoryDisk implements MemberDisk {
     this.overlap = new DutyFile(directory.stagingDirectory(), DutyFile.OVERLAP);
     this.restartGap = new DutyFile(directory.stagingDirectory(), DutyFile.CHECK);
     this.duties = new DutyFile(directory.stagingDirectory());
+    this.sessions = new SessionFile(directory, LockIdentity::of);
     this.rocksDbMemoryBytes = rocksDbMemoryBytes;
   }
 
@@ -388,6 +391,11 @@ public final class DirectoryDisk implements MemberDisk {
   }
 
   @Override
+  public SessionStorage sessions() {
+    return sessions;
+  }
+
+  @Override
   public UpgradeStorage upgrade() {
     return directory.upgrade();
   }
@@ -453,6 +461,7 @@ public final class DirectoryDisk implements MemberDisk {
     duties.close();
     overlap.close();
     restartGap.close();
+    sessions.close();
     directory.close();
   }
 }

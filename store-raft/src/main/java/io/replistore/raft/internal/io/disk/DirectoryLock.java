@@ -20,7 +20,7 @@ record DirectoryLock(Path root, FileChannel processes, FileChannel jvm) implemen
   private static final Logger log = LoggerFactory.getLogger(DirectoryLock.class);
 
   /** Locked against other processes. */
-  private static final String PROCESSES = "LOCK";
+  static final String PROCESSES = "LOCK";
 
   /** Locked against the rest of this JVM. */
   private static final String JVM = "LOCK.jvm";

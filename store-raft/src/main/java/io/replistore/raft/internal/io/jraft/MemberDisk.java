@@ -110,6 +110,10 @@ public interface MemberDisk extends ClusterIdGuard.Storage, DataMarks, AutoClose
     return DutyStorage.NONE;
   }
 
+  default SessionStorage sessions() {
+    return SessionStorage.NONE;
+  }
+
   default UpgradeStorage upgrade() {
     return UpgradeStorage.NONE;
   }
