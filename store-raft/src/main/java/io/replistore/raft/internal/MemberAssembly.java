@@ -39,6 +39,7 @@ import io.replistore.raft.internal.data.snapshot.SnapshotReads;
 import io.replistore.raft.internal.data.space.SpaceMonitor;
 import io.replistore.raft.internal.data.space.SpaceReclaimer;
 import io.replistore.raft.internal.io.MemberEnvironment;
+import io.replistore.raft.internal.io.jraft.CommitMarks;
 import io.replistore.raft.internal.io.jraft.Divergence;
 import io.replistore.raft.internal.io.jraft.MemberDisk;
 import io.replistore.raft.internal.io.jraft.MemberNode;
@@ -120,7 +121,7 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
               MemberClock.of(threads.ticker(), threads.calls()),
               new RpcCalls(members, peers, this::transport, threads.calls(), threads.urgent()),
               base.lifecycle());
-      node = new MemberNode(context, state, base.onObsolete());
+      node = new MemberNode(context, state, new CommitMarks(disk.commitMarks()), base.onObsolete());
       prober = new Prober(context, peers, node);
       clones = new CloneCheck(context, prober, disk::recordClone, this::onClone);
       launcher = new NodeLauncher(context, base, clusterId, this::wiring);
@@ -264,6 +265,16 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
     if (context.lifecycle().isActive()) {
       state.fail(cause);
     }
+  }
+
+  @Override
+  public void onTaken(long index, long term) {
+    node.marks().add(index, term);
+  }
+
+  @Override
+  public void beforeApply() {
+    node.marks().save();
   }
 
   @Override

@@ -132,6 +132,6 @@ record NodeWiring(
         loaded.skipApplied(state.machine().appliedIndex(), state.machine().appliedTerm());
     loaded.awaitCommits();
     snapshots.onLoaded(loaded, skipped);
-    loaded.replayMemberChanges();
+    loaded.replayCommitted(node.marks());
   }
 }

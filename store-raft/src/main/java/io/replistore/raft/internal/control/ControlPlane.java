@@ -295,6 +295,7 @@ public final class ControlPlane implements ControlLoop.Round {
   private void checkDisk() {
     directory.check();
     space.check();
+    node.marks().syncIfDue();
   }
 
   private void onLeadership(LeaderTracker.View view) {

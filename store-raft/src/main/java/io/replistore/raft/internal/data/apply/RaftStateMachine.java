@@ -92,6 +92,12 @@ public final class RaftStateMachine extends StateMachineAdapter {
     /** This member cannot continue. */
     void onFailure(StoreException cause);
 
+    /** A committed entry joins the next batch. */
+    default void onTaken(long index, long term) {}
+
+    /** Called before a batch has any effect. */
+    default void beforeApply() {}
+
     /**
      * Called after each batch. Must not block.
      *
@@ -193,6 +199,7 @@ public final class RaftStateMachine extends StateMachineAdapter {
       awaited.add(new Awaited(proposer, from, entries.size()));
     }
     batchEntries++;
+    listener.onTaken(iterator.getIndex(), iterator.getTerm());
   }
 
   private static byte[] bytesOf(ByteBuffer data) {
@@ -207,6 +214,7 @@ public final class RaftStateMachine extends StateMachineAdapter {
   private void applyBatch() {
     if (taken > 0) {
       long began = System.nanoTime();
+      listener.beforeApply();
       List<Outcome> outcomes = entries.isEmpty() ? List.of() : machine.apply(List.copyOf(entries));
       timings.onLogStep(LogStep.APPLY, System.nanoTime() - began);
       listener.onApplied(batchEntries, taken - batchEntries, batchBytes);

@@ -44,7 +44,7 @@ import java.util.stream.Stream;
  * log        Raft's log
  * meta       Raft's term and vote, and the markers of Quarantine and Standing
  * snapshot   the last snapshot
- * staging    backups that restoreFrom has prepared; see {@link #adopt}. Also DutyFile, UpgradeFile, SpaceReserve and SpaceMark
+ * staging    backups that restoreFrom has prepared; see {@link #adopt}. Also CommitMarkFile, DutyFile, SessionFile, UpgradeFile, SpaceReserve and SpaceMark
  * state      the data
  * </pre>
  *
@@ -258,8 +258,9 @@ final class DataDirectory implements AutoCloseable {
                 SpaceMark.SHRUNK,
                 DutyFile.NAME,
                 DutyFile.OVERLAP,
-                DutyFile.CHECK));
-    kept.add(SessionFile.NAME);
+                DutyFile.CHECK,
+                CommitMarkFile.NAME,
+                SessionFile.NAME));
     if (identity.version() != ClusterVersion.CURRENT) {
       kept.add(UpgradeFile.NAME);
     }

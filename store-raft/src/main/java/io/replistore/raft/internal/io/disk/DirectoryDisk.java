@@ -15,6 +15,7 @@ import io.replistore.core.storage.rocksdb.RocksDbOptions;
 import io.replistore.core.storage.rocksdb.RocksDbStorage;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.common.wire.ClusterId;
+import io.replistore.raft.internal.io.jraft.CommitMarks;
 import io.replistore.raft.internal.io.jraft.DataMarks;
 import io.replistore.raft.internal.io.jraft.MemberDisk;
 import io.replistore.raft.internal.io.jraft.SessionStorage;
@@ -39,6 +40,7 @@ public final class DirectoryDisk implements MemberDisk {
   private final DataDirectory directory;
   private final long rocksDbMemoryBytes;
   private final DirectoryFiles files;
+  private final CommitMarkFile commitMarks;
   private final DutyFile duties;
   private final DutyFile overlap;
   private final DutyFile restartGap;
@@ -49,6 +51,7 @@ public final class DirectoryDisk implements MemberDisk {
   private DirectoryDisk(DataDirectory directory, long rocksDbMemoryBytes) {
     this.directory = directory;
     this.files = new DirectoryFiles(directory);
+    this.commitMarks = new CommitMarkFile(directory.stagingDirectory(), directory::identity);
     this.overlap = new DutyFile(directory.stagingDirectory(), DutyFile.OVERLAP);
     this.restartGap = new DutyFile(directory.stagingDirectory(), DutyFile.CHECK);
     this.duties = new DutyFile(directory.stagingDirectory());
@@ -232,6 +235,7 @@ public final class DirectoryDisk implements MemberDisk {
 
   @Override
   public void abandon() {
+    commitMarks.close();
     duties.close();
     overlap.close();
     restartGap.close();
@@ -376,6 +380,11 @@ public final class DirectoryDisk implements MemberDisk {
   }
 
   @Override
+  public CommitMarks.Storage commitMarks() {
+    return commitMarks;
+  }
+
+  @Override
   public DutyStorage duties() {
     return duties;
   }
@@ -458,6 +467,7 @@ public final class DirectoryDisk implements MemberDisk {
 
   @Override
   public void close() {
+    commitMarks.close();
     duties.close();
     overlap.close();
     restartGap.close();

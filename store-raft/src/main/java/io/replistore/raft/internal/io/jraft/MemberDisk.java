@@ -96,6 +96,8 @@ public interface MemberDisk extends ClusterIdGuard.Storage, DataMarks, AutoClose
    */
   default void recordVersion(ClusterVersion version) {}
 
+  CommitMarks.Storage commitMarks();
+
   default DutyStorage duties() {
     return DutyStorage.NONE;
   }

@@ -30,6 +30,7 @@ public final class MemberNode implements Supplier<@Nullable JRaftNode>, Prober.S
 
   private final MemberContext context;
   private final LocalState state;
+  private final CommitMarks marks;
   private final Predicate<MemberRemovedException> onObsolete;
   private final AtomicBoolean isRemoved = new AtomicBoolean();
   private final CompletableFuture<JRaftNode> whenStarted = new CompletableFuture<>();
@@ -42,10 +43,14 @@ public final class MemberNode implements Supplier<@Nullable JRaftNode>, Prober.S
 
   /** {@code onObsolete} returns whether the member will repair itself. */
   public MemberNode(
-      MemberContext context, LocalState state, Predicate<MemberRemovedException> onObsolete) {
+      MemberContext context,
+      LocalState state,
+      CommitMarks marks,
+      Predicate<MemberRemovedException> onObsolete) {
     this.onObsolete = onObsolete;
     this.context = context;
     this.state = state;
+    this.marks = marks;
     fitness = new LeaderFitness(context.ticker(), this::progress, reads, votes);
   }
 
@@ -111,6 +116,15 @@ public final class MemberNode implements Supplier<@Nullable JRaftNode>, Prober.S
   public long appliedIndex() {
     JRaftNode running = started;
     return running == null ? 0 : running.progress().appliedIndex();
+  }
+
+  public CommitMarks marks() {
+    return marks;
+  }
+
+  /** Whether the node is still applying entries that this member had applied before a crash. */
+  public boolean isReplaying() {
+    return stateIndex() < marks.replayIndex();
   }
 
   /** Increases while an entry is being applied, which can change any number of keys. */

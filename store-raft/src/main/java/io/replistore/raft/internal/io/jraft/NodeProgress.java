@@ -82,12 +82,14 @@ public record NodeProgress(
   }
 
   /**
-   * Makes a starting node apply the membership changes that its log proves committed. A crash can
-   * roll the member table back behind the Raft configuration, and a candidate cannot request the
-   * votes of members that its table lacks, so this cannot wait for a leader.
+   * Makes a starting node apply the entries that {@code marks} prove committed, and the membership
+   * changes that its log proves committed. A power failure can lose marks, and so roll the member
+   * table back behind the Raft configuration. A candidate cannot request the votes of members that
+   * its table lacks, so neither can wait for a leader.
    */
-  public void replayMemberChanges() {
-    ballots.setLastCommittedIndex(committedConfigurationIndex());
+  public void replayCommitted(CommitMarks marks) {
+    long marked = marks.findCommitted(lastIndex(), this::termOf);
+    ballots.setLastCommittedIndex(Math.max(marked, committedConfigurationIndex()));
   }
 
   /**

@@ -3,6 +3,8 @@ package io.replistore.raft.internal.io.memory;
 import io.replistore.core.storage.OrderedStorage;
 import io.replistore.core.storage.memory.InMemoryStorage;
 import io.replistore.raft.internal.common.wire.ClusterId;
+import io.replistore.raft.internal.io.jraft.AppliedEntry;
+import io.replistore.raft.internal.io.jraft.CommitMarks;
 import io.replistore.raft.internal.io.jraft.MemberDisk;
 import io.replistore.raft.shaded.alipay.sofa.jraft.JRaftServiceFactory;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.DefaultJRaftServiceFactory;
@@ -10,6 +12,7 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.option.RaftOptions;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.LogStorage;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.RaftMetaStorage;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Future;
 
 /**
@@ -26,6 +29,7 @@ public final class MemoryDisk implements MemberDisk {
   private volatile InMemoryStorage state = new InMemoryStorage();
   private volatile ClusterId clusterId = ClusterId.NONE;
   private volatile int incarnation;
+  private volatile List<AppliedEntry> marks = List.of();
 
   /** An empty disk that keeps snapshots in {@code snapshots}, which the caller removes. */
   public MemoryDisk(Path snapshots) {
@@ -81,6 +85,7 @@ public final class MemoryDisk implements MemberDisk {
     state = new InMemoryStorage();
     clusterId = ClusterId.NONE;
     incarnation = 0;
+    marks = List.of();
   }
 
   /** Always 0: after a restart, counting begins again. */
@@ -97,6 +102,21 @@ public final class MemoryDisk implements MemberDisk {
   /** Does nothing, because no part of this disk can get lost. */
   @Override
   public void record(long index) {}
+
+  @Override
+  public CommitMarks.Storage commitMarks() {
+    return new CommitMarks.Storage() {
+      @Override
+      public List<AppliedEntry> load() {
+        return marks;
+      }
+
+      @Override
+      public void save(List<AppliedEntry> saved) {
+        marks = List.copyOf(saved);
+      }
+    };
+  }
 
   @Override
   public ClusterId clusterId() {
