@@ -35,6 +35,7 @@ final class ConfigChecks {
         "electionTimeout", config.electionTimeout(), ELECTION_TIMEOUT_MIN, ELECTION_TIMEOUT_MAX);
     requireRange(
         "requestTimeout", config.requestTimeout(), Duration.ofMillis(1), Duration.ofDays(1));
+    requireRange("catchUpTimeout", config.catchUpTimeout(), Duration.ZERO, Duration.ofDays(1));
     CommonOptions.of(config);
     requireAtMost(
         "limits.requestBytesMax", config.limits().requestBytesMax(), REQUEST_BYTES_CEILING);

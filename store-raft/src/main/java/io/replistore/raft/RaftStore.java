@@ -35,14 +35,18 @@ public final class RaftStore {
   private RaftStore() {}
 
   /**
-   * Opens one member of a replicated store. Blocks while the data directory is opened, but does not
-   * wait for the other members or for a leader. Requests that are made before there is a leader
-   * wait for one until their timeout. Several members can be open in one JVM, each with its own
-   * data directory and address.
+   * Opens one member of a replicated store. Several members can be open in one JVM, each with its
+   * own data directory and address.
+   *
+   * <p>The member first restores what it had applied before it stopped or crashed. If a peer
+   * reports a leader within about 1 s, this method then waits until the member has every write that
+   * was acknowledged before the call, for at most {@link RaftStoreConfig.Builder#catchUpTimeout}.
+   * It never waits for a quorum. Requests that are made before there is a leader wait for one until
+   * their timeout.
    *
    * <p>A damaged data directory is {@linkplain RaftStoreConfig.Builder#selfRepair repaired} if the
-   * other voters can form a majority. This method then waits for up to one request timeout, and the
-   * repair continues in the background.
+   * other voters can form a majority. This method then waits for up to one request timeout before
+   * it waits for the catch-up, and the repair continues in the background.
    *
    * <p>If this throws, everything is released again: no port is open, no thread runs, and no file
    * is locked.

@@ -79,6 +79,7 @@ public final class RaftStoreConfig {
   private final boolean selfRepair;
   private final OptionalInt voters;
   private final Duration autopilotGracePeriod;
+  private final Duration catchUpTimeout;
   private final String zone;
   private final boolean neverVotes;
   private final int learnersMax;
@@ -122,6 +123,7 @@ public final class RaftStoreConfig {
     this.selfRepair = builder.selfRepair;
     this.voters = builder.voters;
     this.autopilotGracePeriod = builder.autopilotGracePeriod;
+    this.catchUpTimeout = builder.catchUpTimeout;
     this.zone = builder.zone;
     this.neverVotes = builder.neverVotes;
     this.learnersMax = builder.learnersMax;
@@ -352,6 +354,15 @@ public final class RaftStoreConfig {
   }
 
   /**
+   * How long {@link RaftStore#open} waits for this member to catch up with a running cluster.
+   *
+   * @since 0.8.0
+   */
+  public Duration catchUpTimeout() {
+    return catchUpTimeout;
+  }
+
+  /**
    * The grace period: how long a member may be unreachable before the autopilot replaces it.
    *
    * @since 0.4.0
@@ -479,6 +490,7 @@ public final class RaftStoreConfig {
             "selfRepair=" + selfRepair,
             "voters=" + voters,
             "autopilotGracePeriod=" + autopilotGracePeriod,
+            "catchUpTimeout=" + catchUpTimeout,
             "zone=" + zone,
             "neverVotes=" + neverVotes,
             "learnersMax=" + learnersMax,
@@ -526,6 +538,7 @@ public final class RaftStoreConfig {
     private boolean selfRepair = true;
     private OptionalInt voters = OptionalInt.empty();
     private Duration autopilotGracePeriod = Duration.ofMinutes(15);
+    private Duration catchUpTimeout = Duration.ofSeconds(10);
     private String zone = "";
     private boolean neverVotes;
     private int learnersMax = 100;
@@ -1081,6 +1094,23 @@ public final class RaftStoreConfig {
      */
     public Builder voters(int number) {
       voters = OptionalInt.of(number);
+      return this;
+    }
+
+    /**
+     * How long {@link RaftStore#open} waits for this member to catch up, if a peer reports a
+     * leader. From zero to 1 day; default 10 s. After this time, {@code open} logs a warning and
+     * returns, and the member catches up in the background. Until then its views and serializable
+     * reads show old data, and its watches report old writes as new ones.
+     *
+     * <p>With zero, {@code open} does not wait for the other members. That suits a program that
+     * opens a member first and {@linkplain io.replistore.api.cluster.Membership#add adds} it
+     * afterwards.
+     *
+     * @since 0.8.0
+     */
+    public Builder catchUpTimeout(Duration timeout) {
+      catchUpTimeout = Objects.requireNonNull(timeout, "timeout");
       return this;
     }
 

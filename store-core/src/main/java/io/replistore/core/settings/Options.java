@@ -68,6 +68,7 @@ public final class Options {
           option("never-votes", "neverVotes", FLAG, RAFT).lenient(),
           option("never-bootstraps", "neverBootstraps", FLAG, RAFT).lenient(),
           option("autopilot-grace-period", "autopilotGracePeriod", DURATION, RAFT).lenient(),
+          option("catch-up-timeout", "catchUpTimeout", DURATION, RAFT),
           option("learners-max", "learnersMax", INT, RAFT).lenient(),
           option("also-bind", "alsoBind", LIST, RAFT)
               .indirect()

@@ -16,6 +16,7 @@ import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.context.RaftThreads;
 import io.replistore.raft.internal.common.identity.ClusterIdGuard;
 import io.replistore.raft.internal.common.peers.KnownPeers;
+import io.replistore.raft.internal.common.peers.LeaderSearch;
 import io.replistore.raft.internal.common.peers.Prober;
 import io.replistore.raft.internal.common.wire.MessageHeader;
 import io.replistore.raft.internal.control.ControlPlane;
@@ -361,6 +362,10 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
 
   Recovery.Survivor survivor() {
     return new Recovery.Survivor(context, prober, clusterId::lastIndex, isDamaged());
+  }
+
+  LeaderSearch leaderSearch() {
+    return new LeaderSearch(context, prober);
   }
 
   ClusterParts cluster() {

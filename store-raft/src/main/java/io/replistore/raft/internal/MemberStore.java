@@ -270,6 +270,11 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
             () -> threads.isInside() || raftThreads.isInside() || deadline.isInside()));
   }
 
+  /** See {@link OpeningWait}. */
+  void awaitCurrent() throws InterruptedException {
+    new OpeningWait(config, this, lifecycle).run();
+  }
+
   ReplicatedStore store() {
     return store;
   }

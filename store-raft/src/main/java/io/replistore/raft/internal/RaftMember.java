@@ -59,9 +59,28 @@ public final class RaftMember {
       }
       throw e;
     }
+    prepare(environment);
     long millis = (System.nanoTime() - begin) / 1_000_000;
     log.info(
         "store opened store={} member={} millis={}", config.clusterName(), config.self(), millis);
+  }
+
+  /** The member connects to its peers during the warm-up. */
+  private void prepare(MemberEnvironment environment) {
+    try {
+      // In a simulation, the first seed of a JVM would otherwise differ from the later ones.
+      if (environment.network() instanceof TcpNetwork) {
+        RequestWarmUp.runOnce();
+      }
+      member.awaitCurrent();
+    } catch (InterruptedException e) {
+      store().close();
+      Thread.currentThread().interrupt();
+      throw new UnavailableException("interrupted while opening", e);
+    } catch (RuntimeException | Error e) {
+      store().close();
+      throw e;
+    }
   }
 
   /**
@@ -73,18 +92,7 @@ public final class RaftMember {
   public static ReplicatedStore openStore(
       RaftStoreConfig config, Supplier<List<String>> alsoBind, Optional<Recovery> recovery) {
     MemberEnvironment real = MemberEnvironment.real(config, alsoBind);
-    ReplicatedStore store =
-        new RaftMember(config, real, SnapshotCounts::new, config.selfRepair(), recovery).store();
-    try {
-      // In a simulation, the first seed of a JVM would otherwise differ from the later ones.
-      if (real.network() instanceof TcpNetwork) {
-        RequestWarmUp.runOnce();
-      }
-      return store;
-    } catch (Error e) {
-      store.close();
-      throw e;
-    }
+    return new RaftMember(config, real, SnapshotCounts::new, config.selfRepair(), recovery).store();
   }
 
   /** Opens a member on the disk and the network of {@code environment}, without self-repair. */

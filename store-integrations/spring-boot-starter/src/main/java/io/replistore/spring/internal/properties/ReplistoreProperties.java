@@ -66,6 +66,8 @@ import org.springframework.util.unit.DataSize;
  *     cluster runs.
  * @param autopilotGracePeriod How long a member may be unreachable before it is replaced or
  *     removed.
+ * @param catchUpTimeout How long the start waits for this member to catch up with a running
+ *     cluster.
  * @param learnersMax Maximum number of learners that the autopilot adds.
  * @param alsoBind Further addresses to listen on, each as host:port.
  * @param leaderLeaseReads Whether the leader serves reads under a lease, which assumes bounded
@@ -123,6 +125,7 @@ public record ReplistoreProperties(
     @DefaultValue("false") boolean neverVotes,
     @DefaultValue("false") boolean neverBootstraps,
     @Nullable Duration autopilotGracePeriod,
+    @Nullable Duration catchUpTimeout,
     @Nullable Integer learnersMax,
     @DefaultValue List<String> alsoBind,
     @DefaultValue("false") boolean leaderLeaseReads,

@@ -233,6 +233,13 @@ public final class Prober {
         .handle(Prober::presence);
   }
 
+  /** Requests a report that decides nothing in this class. Empty if the request fails. */
+  CompletableFuture<Optional<ReportResponse>> peek(Target target, Duration limit) {
+    MemberId sender = members.isolation().isOn() ? members.isolation().prober() : members.self();
+    return request(target, sender, limit)
+        .handle((response, error) -> Optional.ofNullable(response));
+  }
+
   private static Presence presence(ReportResponse response, @Nullable Throwable error) {
     if (error == null) {
       return PeerState.of(response.report()).isIntact() ? Presence.INTACT : Presence.RESPONDS;

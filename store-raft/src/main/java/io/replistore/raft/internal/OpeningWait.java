@@ -1,0 +1,103 @@
+package io.replistore.raft.internal;
+
+import io.replistore.core.time.Deadline;
+import io.replistore.raft.RaftStoreConfig;
+import io.replistore.raft.internal.common.lifecycle.Lifecycle;
+import io.replistore.raft.internal.common.peers.LeaderSearch;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps a member that has just opened from its application until its replica is current. Watches,
+ * views and serializable reads take the replica for the present. A failure of the member ends the
+ * wait, and is reported by its requests and its health.
+ */
+final class OpeningWait {
+  private static final Logger log = LoggerFactory.getLogger(RaftMember.class);
+
+  /** Enough for a failover, and short enough for a program that opens its members in turn. */
+  private static final Duration SEARCH_TIME = Duration.ofSeconds(1);
+
+  private static final Duration SEARCH_PAUSE = Duration.ofMillis(50);
+  private static final Duration POLL = Duration.ofMillis(5);
+
+  private final RaftStoreConfig config;
+  private final MemberStore member;
+  private final Lifecycle lifecycle;
+
+  OpeningWait(RaftStoreConfig config, MemberStore member, Lifecycle lifecycle) {
+    this.config = config;
+    this.member = member;
+    this.lifecycle = lifecycle;
+  }
+
+  /** Replays the member's own log, and then catches up with the leader if there is one. */
+  void run() throws InterruptedException {
+    while (member.assembly().node().isReplaying() && lifecycle.isActive()) {
+      sleep(POLL);
+    }
+    Duration limit = config.catchUpTimeout();
+    Deadline deadline = Deadline.inRealTime(limit);
+    if (!limit.isZero() && findsLeader(deadline) && !catchesUp(deadline) && mayCatchUp()) {
+      log.warn(
+          "opened without catching up: until this member has caught up, its views, configurations and serializable reads show old data, and its watches report old writes as new ones; add the member if the cluster lacks it, or raise catchUpTimeout store={} member={} catchUpTimeout={}",
+          config.clusterName(),
+          config.self(),
+          limit);
+    }
+  }
+
+  private boolean findsLeader(Deadline overall) throws InterruptedException {
+    Deadline own = Deadline.inRealTime(SEARCH_TIME);
+    Deadline deadline = Deadline.ORDER.compare(own, overall) < 0 ? own : overall;
+    while (!deadline.isOver() && mayCatchUp()) {
+      LeaderSearch.Result result =
+          await(member.assembly().leaderSearch().run(deadline.left()), deadline)
+              .orElse(LeaderSearch.Result.UNDECIDED);
+      if (result != LeaderSearch.Result.UNDECIDED) {
+        return result == LeaderSearch.Result.LEADER;
+      }
+      sleep(SEARCH_PAUSE);
+    }
+    return false;
+  }
+
+  private boolean catchesUp(Deadline deadline) throws InterruptedException {
+    while (!deadline.isOver() && mayCatchUp()) {
+      // A repaired member accepts requests only once its supervisor has seen it catch up.
+      if (lifecycle.availability().rejection() == null
+          && await(member.catchUp().thenApply(done -> true), deadline).isPresent()) {
+        return true;
+      }
+      sleep(POLL);
+    }
+    return false;
+  }
+
+  private boolean mayCatchUp() {
+    return switch (lifecycle.state()) {
+      case DISK_FULL, STOPPED, CLOSED -> false;
+      default -> true;
+    };
+  }
+
+  /** Empty if {@code future} fails, or does not complete in time. */
+  private static <T> Optional<T> await(CompletableFuture<T> future, Deadline deadline)
+      throws InterruptedException {
+    try {
+      return Optional.of(future.get(deadline.leftNanos(), TimeUnit.NANOSECONDS));
+    } catch (ExecutionException | TimeoutException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static void sleep(Duration pause) throws InterruptedException {
+    Thread.sleep(pause.toMillis());
+  }
+}
