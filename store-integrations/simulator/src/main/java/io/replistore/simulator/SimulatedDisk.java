@@ -81,6 +81,10 @@ public final class SimulatedDisk {
     onFault("takes up to " + max.toMillis() + " ms per write");
   }
 
+  boolean isFaulty() {
+    return isFaulty;
+  }
+
   private void onFault(String event) {
     isFaulty = true;
     note(event);

@@ -97,6 +97,10 @@ public final class SimulatedNetwork {
     }
   }
 
+  boolean isFaulty() {
+    return isFaulty;
+  }
+
   private Fabric.Link link(SimulatedProcess from, SimulatedProcess to) {
     isFaulty = true;
     return world.fabric().link(from.name(), to.name());

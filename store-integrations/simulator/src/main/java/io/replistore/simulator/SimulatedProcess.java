@@ -38,6 +38,7 @@ public sealed class SimulatedProcess permits SimulatedMember {
   final CrashLoopCheck crashLoop;
   private @Nullable TaskGroup threads;
   private boolean isPaused;
+  private boolean hasLostPower;
   private boolean isEnding;
   private Duration clockSkew = Duration.ZERO;
   private @Nullable StoreException exitCause;
@@ -128,6 +129,16 @@ public sealed class SimulatedProcess permits SimulatedMember {
     end(losesPower ? "loses power" : "is killed", losesPower);
   }
 
+  /** Whether its last life ended in a power failure. */
+  boolean hasLostPower() {
+    return hasLostPower;
+  }
+
+  /** Whether a fault slows it down or makes its writes fail. */
+  boolean isImpaired() {
+    return isPaused || disk.isFaulty() || (threads != null && threads.isStalling());
+  }
+
   void end(String event, boolean losesPower) {
     awaitEnd();
     TaskGroup ending = threads;
@@ -136,6 +147,7 @@ public sealed class SimulatedProcess permits SimulatedMember {
     }
     requireOutside("end");
     isEnding = true;
+    hasLostPower = losesPower;
     ending.halt();
     world.fabric().crash(name, losesPower);
     ending.kill();

@@ -2,6 +2,7 @@ package io.replistore.simulator;
 
 import io.replistore.raft.RaftStoreConfig;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
@@ -84,6 +85,22 @@ public final class Internals {
   /** How many writes to its disk have failed since {@code process} started. */
   public static int failedWrites(SimulatedProcess process) {
     return process.disk().drive().allFailedWrites();
+  }
+
+  /** Ends {@code process} by a power failure, or else like {@code kill -9}. */
+  public static void crash(SimulatedProcess process, boolean losesPower) {
+    process.end(losesPower ? "loses power" : "is killed", losesPower);
+  }
+
+  /** Whether the last life of {@code process} ended in a power failure. */
+  public static boolean hasLostPower(SimulatedProcess process) {
+    return process.hasLostPower();
+  }
+
+  /** Whether no fault affects the network or one of the running {@code processes}. */
+  public static boolean isCalm(Simulation simulation, List<? extends SimulatedProcess> processes) {
+    return !simulation.network().isFaulty()
+        && processes.stream().noneMatch(SimulatedProcess::isImpaired);
   }
 
   /** Whether a fault has destroyed data of {@code process}. */

@@ -127,6 +127,10 @@ public final class TaskGroup {
     clockSkewNanos = nanos;
   }
 
+  public boolean isStalling() {
+    return stallNanosMax > 0;
+  }
+
   /** Lets single threads stall for up to {@code nanosMax}; 0 ends that. */
   public void stallThreads(long nanosMax) {
     stallNanosMax = nanosMax;

@@ -38,6 +38,7 @@ final class Deployment {
   private @Nullable String recoveryPoint;
   private @Nullable Duration rollbackWindow;
   private BiConsumer<String, RaftStoreConfig.Builder> options = (name, config) -> {};
+  private Consumer<String> onOpening = name -> {};
   private boolean isBootstrapped;
   private int usedAddresses;
 
@@ -134,6 +135,11 @@ final class Deployment {
     commands.put(member, command);
   }
 
+  /** {@code listener} gets the name of each member that is about to open, in its process. */
+  void onOpening(Consumer<String> listener) {
+    onOpening = listener;
+  }
+
   private RaftStoreConfig.Builder prepare(String name, RaftStoreConfig.Builder config) {
     for (SimulatedMember member : List.copyOf(commands.keySet())) {
       if (member.name().equals(name)) {
@@ -141,6 +147,7 @@ final class Deployment {
         commands.remove(member);
       }
     }
+    onOpening.accept(name);
     return config;
   }
 

@@ -38,6 +38,7 @@ class MixedCampaignTest {
   private Deployment deployment;
   private SimulatedCluster cluster;
   private WriteLedger ledger;
+  private StartCheck starts;
   private HistoryLoad history;
   private List<RecipeWorkload> recipes;
   private ClusterOperator operator;
@@ -106,6 +107,8 @@ class MixedCampaignTest {
     deployment = new Deployment(simulation, plan, this::application);
     cluster = deployment.cluster;
     ledger = new WriteLedger(simulation);
+    starts = new StartCheck(simulation, cluster, ledger);
+    deployment.onOpening(starts::onOpening);
     history = new HistoryLoad(simulation, deployment);
     ReadWorkload reads = new ReadWorkload(simulation);
     OperationBudget budget = new OperationBudget(dice);
@@ -137,6 +140,9 @@ class MixedCampaignTest {
             .filter(one -> one.name().equals(store.cluster().self().name()))
             .findAny()
             .orElse(null);
+    if (member != null) {
+      starts.onOpened(member, store);
+    }
     deployment.clients.openGateway(store);
     if (plan.backsUp()) {
       var unused = store.maintenance().scheduleBackups(deployment.backups, any -> SCHEDULE);

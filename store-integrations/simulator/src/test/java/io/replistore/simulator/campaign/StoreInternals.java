@@ -12,6 +12,8 @@ import io.replistore.core.storage.StorageIterator;
 import io.replistore.core.storage.StorageSnapshot;
 import io.replistore.core.storage.Table;
 import io.replistore.core.time.Ticker;
+import io.replistore.raft.internal.io.jraft.JRaftNode;
+import io.replistore.raft.internal.io.jraft.MemberNode;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -27,6 +29,12 @@ final class StoreInternals {
 
   static LocalState state(ReplicatedStore store) {
     return (LocalState) get(store, "state");
+  }
+
+  /** The last committed entry that the member's own log has stored; 0 without a Raft node. */
+  static long durableIndex(ReplicatedStore store) {
+    JRaftNode node = ((MemberNode) get(get(get(state(store), "host"), "assembly"), "node")).get();
+    return node == null ? 0 : node.progress().durableIndex();
   }
 
   /** Whether the storage has changes of a batch that is not committed yet. */

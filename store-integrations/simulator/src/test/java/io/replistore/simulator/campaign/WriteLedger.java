@@ -13,7 +13,9 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * A light load on each member for the whole seed, and a record of its acknowledged writes and of
@@ -23,7 +25,7 @@ import java.util.TreeMap;
  * even across a recovery. That finds stale reads, and two clusters that serve side by side.
  */
 final class WriteLedger {
-  private static final String PREFIX = "/ledger/";
+  static final String PREFIX = "/ledger/";
   private static final int BURST = 12;
 
   /** More than the writes of a seed, and less than a recovery adds to the revision. */
@@ -35,7 +37,7 @@ final class WriteLedger {
   /** Under a sparse load, a request that is sent again often has nothing new in it. */
   private final int pauseMillisMax;
 
-  private final Map<Integer, Revision> acknowledged = new TreeMap<>();
+  private final SortedMap<Integer, Revision> acknowledged = new TreeMap<>();
   private final Map<Long, MemberId> leaders = new HashMap<>();
   private Revision newest = Revision.ZERO;
   private int attempts;
@@ -76,6 +78,29 @@ final class WriteLedger {
   void stop() {
     simulation.note("the load ends");
     isIdle = true;
+  }
+
+  boolean isStopped() {
+    return isIdle;
+  }
+
+  /** The newest revision of an acknowledged write. */
+  Revision newest() {
+    return newest;
+  }
+
+  /** Changes with {@link #beginNewHistory}. */
+  int history() {
+    return histories;
+  }
+
+  /**
+   * Returns the revisions of the writes that begin from now on, as far as they are acknowledged at
+   * the time of the call.
+   */
+  Supplier<List<Revision>> laterWrites() {
+    int first = attempts;
+    return () -> List.copyOf(acknowledged.tailMap(first).values());
   }
 
   /** Terms and revisions begin again after a rollback or a new bootstrap. All members are down. */

@@ -1,0 +1,174 @@
+package io.replistore.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.Revision;
+import io.replistore.core.NeedsProcesses;
+import io.replistore.simulator.Internals;
+import io.replistore.simulator.Simulated;
+import io.replistore.simulator.SimulatedCluster;
+import io.replistore.simulator.SimulatedMember;
+import io.replistore.simulator.Simulation;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What a member knows when {@code open} returns, and how long that takes. */
+@Simulated(seeds = 1)
+@NeedsProcesses
+class StartTest {
+  /** The search for a leader, and the simulator's stalls. */
+  private static final Duration WITHOUT_LEADER = Duration.ofMillis(1_800);
+
+  private final Map<String, Revision> openedAt = new HashMap<>();
+  private UnaryOperator<RaftStoreConfig.Builder> options = UnaryOperator.identity();
+  private Simulation simulation;
+  private SimulatedCluster cluster;
+  private SimulatedMember leader;
+  private SimulatedMember follower;
+  private SimulatedMember other;
+
+  @BeforeEach
+  void open() {
+    simulation = Simulation.current();
+    simulation.checkInvariants();
+    cluster =
+        simulation.cluster(
+            o ->
+                o.config(config -> options.apply(config))
+                    .application(
+                        store -> openedAt.put(store.cluster().self().name(), revisionOf(store))));
+    List<SimulatedMember> followers = new ArrayList<>(cluster.members());
+    leader = cluster.leader();
+    followers.remove(leader);
+    follower = followers.get(0);
+    other = followers.get(1);
+    simulation.sleep(Duration.ofSeconds(5)); // The bootstrap ends with a flush.
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void besideALeader_opensWithEveryAcknowledgedWrite(boolean losesDisk) {
+    follower.stop();
+    if (losesDisk) {
+      follower.disk().lose();
+    }
+    Revision written = write(100);
+
+    assertThat(restart(follower)).isLessThan(Duration.ofSeconds(5));
+
+    assertThat(openedAt.get(follower.name())).isEqualTo(written);
+  }
+
+  @Test
+  void leaderIsOutOfReach_butAFollowerReportsIt_opensAtTheLimit() {
+    follower.stop();
+    Revision written = write(10);
+    simulation.network().cut(leader, follower);
+    options = config -> config.catchUpTimeout(Duration.ofSeconds(4));
+
+    assertThat(restart(follower)).isBetween(Duration.ofSeconds(4), Duration.ofSeconds(5));
+
+    assertThat(openedAt.get(follower.name())).isLessThan(written);
+  }
+
+  @Test
+  void limitIsZero_waitsForNoPeer() {
+    follower.stop();
+    simulation.network().isolate(follower);
+    options = config -> config.catchUpTimeout(Duration.ZERO);
+
+    assertThat(restart(follower)).isLessThan(Duration.ofSeconds(1));
+  }
+
+  @Test
+  void peersAreSilent_opensAfterASecond() {
+    follower.stop();
+    simulation.network().isolate(follower);
+
+    assertThat(restart(follower)).isLessThan(WITHOUT_LEADER);
+  }
+
+  @Test
+  void memberCompletesTheQuorum_opensWithTheWritesOfItsPeer() {
+    follower.stop();
+    Revision written = write(10);
+    leader.stop();
+    simulation.sleep(Duration.ofSeconds(10));
+
+    assertThat(restart(follower)).isLessThan(WITHOUT_LEADER);
+
+    assertThat(openedAt.get(follower.name())).isEqualTo(written);
+  }
+
+  @Test
+  void allAreKilled_aMemberReopensAloneWithWhatItHadApplied() {
+    Revision written = write(100);
+    simulation.sleep(Duration.ofMillis(200));
+    cluster.members().forEach(member -> Internals.crash(member, false));
+
+    assertThat(restart(follower)).isLessThan(WITHOUT_LEADER);
+
+    assertThat(openedAt.get(follower.name())).isEqualTo(written);
+  }
+
+  @Simulated(seeds = 4)
+  void allLosePower_aMemberLacksOnlyTheLastSeconds() {
+    Revision written = write(100);
+    simulation.sleep(Duration.ofSeconds(5));
+    write(10);
+    cluster.members().forEach(member -> Internals.crash(member, true));
+
+    restart(follower);
+
+    assertThat(openedAt.get(follower.name())).isGreaterThanOrEqualTo(written);
+  }
+
+  @Test
+  void logEndsInEntriesThatWereNeverCommitted_theyAreNotReplayed() {
+    Revision written = write(10);
+    simulation.network().isolate(leader);
+    var unused = leader.call(() -> leader.store().async().kv().put("lost", "never committed"));
+    simulation.sleep(Duration.ofMillis(200));
+    Internals.crash(leader, false);
+
+    restart(leader);
+
+    assertThat(openedAt.get(leader.name())).isEqualTo(written);
+    other.call(() -> other.store().kv().put("kept", "committed"));
+    cluster.heal();
+    cluster.awaitHealthy();
+    assertThat(leader.call(() -> leader.store().kv().get("lost").exists())).isFalse();
+  }
+
+  private Revision write(int count) {
+    Revision last = Revision.ZERO;
+    for (int i = 0; i < count; i++) {
+      last = leader.call(() -> leader.store().kv().put("key", "value").revision());
+    }
+    return last;
+  }
+
+  /** Returns how long {@code member} took to open. */
+  private Duration restart(SimulatedMember member) {
+    Duration began = simulation.elapsed();
+    openedAt.remove(member.name());
+    member.restart();
+    while (!openedAt.containsKey(member.name())) {
+      simulation.sleep(Duration.ofMillis(10));
+    }
+    return simulation.elapsed().minus(began);
+  }
+
+  private static Revision revisionOf(ReplicatedStore store) {
+    return store.status().revision();
+  }
+}

@@ -1,0 +1,231 @@
+package io.replistore.simulator.campaign;
+
+import io.replistore.api.KeyRange;
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.Revision;
+import io.replistore.api.codec.Codec;
+import io.replistore.api.error.StoreException;
+import io.replistore.api.topic.Topic;
+import io.replistore.api.topic.TopicBatch;
+import io.replistore.api.topic.TopicGap;
+import io.replistore.api.topic.TopicListener;
+import io.replistore.api.topic.TopicStart;
+import io.replistore.api.view.LiveView;
+import io.replistore.api.watch.WatchSignal;
+import io.replistore.api.watch.Watcher;
+import io.replistore.simulator.Internals;
+import io.replistore.simulator.SimulatedCluster;
+import io.replistore.simulator.SimulatedMember;
+import io.replistore.simulator.Simulation;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+
+/**
+ * Checks what an application sees directly after each start of its member:
+ *
+ * <ul>
+ *   <li>Beside a leader, and without a fault, the member has every write that was acknowledged
+ *       before it began to open. Its views start with those writes, and its watches and
+ *       subscriptions do not report them.
+ *   <li>A watch misses no write that began after its registration, unless it ends.
+ *   <li>After a crash, the member has what it had both applied and stored in its log. {@code
+ *       StartTest} covers power failures.
+ * </ul>
+ */
+final class StartCheck {
+  /** The default of {@code catchUpTimeout}. */
+  private static final Duration OPEN_LIMIT = Duration.ofSeconds(10);
+
+  private static final Duration OBSERVED = Duration.ofSeconds(4);
+
+  private final Simulation simulation;
+  private final SimulatedCluster cluster;
+  private final WriteLedger ledger;
+  private final Map<String, Opening> openings = new HashMap<>();
+
+  /** What is known about the running or the last process of each member. */
+  private final Map<SimulatedMember, Life> lives = new HashMap<>();
+
+  /** The state of the cluster when a member began to open. */
+  private record Opening(Duration time, int history, Revision acknowledged, Optional<Term> term) {}
+
+  private record Term(Life leader, long number) {}
+
+  private static final class Life {
+    private final int failedWrites;
+    private long ledTerm;
+    private Revision stored = Revision.ZERO;
+
+    Life(SimulatedMember member) {
+      failedWrites = Internals.failedWrites(member);
+    }
+  }
+
+  StartCheck(Simulation simulation, SimulatedCluster cluster, WriteLedger ledger) {
+    this.simulation = simulation;
+    this.cluster = cluster;
+    this.ledger = ledger;
+  }
+
+  void onOpening(String member) {
+    lives.forEach((one, life) -> life.ledTerm = one.name().equals(member) ? 0 : life.ledTerm);
+    openings.put(
+        member, new Opening(simulation.elapsed(), ledger.history(), ledger.newest(), calmTerm()));
+  }
+
+  /** The term of a running leader; empty if there is none, or if a fault may hide it. */
+  private Optional<Term> calmTerm() {
+    return cluster.members().stream()
+        .filter(member -> member.isUp() && lives.containsKey(member))
+        .map(lives::get)
+        .filter(life -> life.ledTerm > 0 && Internals.isCalm(simulation, cluster.members()))
+        .map(life -> new Term(life, life.ledTerm))
+        .findFirst();
+  }
+
+  /** Called in the process of {@code member}, as soon as {@code open} has returned. */
+  void onOpened(SimulatedMember member, ReplicatedStore store) {
+    Opening opening = openings.get(member.name());
+    boolean isBesideLeader =
+        opening.term.isPresent()
+            && opening.term.equals(calmTerm())
+            && opening.history == ledger.history()
+            && simulation.elapsed().minus(opening.time).compareTo(OPEN_LIMIT) < 0;
+    Revision known = isBesideLeader ? opening.acknowledged : Revision.ZERO;
+    Life life = new Life(member);
+    Life last = lives.put(member, life);
+    try {
+      Revision revision = revisionOf(store);
+      require(
+          !revision.isBefore(known),
+          member + " opens at revision " + revision + ", although " + known + " was acknowledged");
+      if (last != null && hasKeptItsFiles(member, last)) {
+        require(
+            !revision.isBefore(last.stored),
+            member + " opens at revision " + revision + ", although it had applied " + last.stored);
+      }
+      if (!ledger.isStopped()) {
+        observe(member, store, known);
+      }
+    } catch (StoreException e) {
+      // The member has stopped, or waits for a repair.
+    }
+    var unused =
+        store
+            .cluster()
+            .addListener(
+                (leader, term) ->
+                    life.ledTerm =
+                        leader.equals(Optional.of(store.cluster().self())) ? term.value() : 0);
+    new Thread(() -> recordProgress(store, life), "progress").start();
+  }
+
+  private static boolean hasKeptItsFiles(SimulatedMember member, Life last) {
+    return !Internals.isDamaged(member)
+        && !Internals.hasLostPower(member)
+        && Internals.failedWrites(member) == last.failedWrites;
+  }
+
+  private static Revision revisionOf(ReplicatedStore store) {
+    return store.kv().get("?", o -> o.serializable()).revision();
+  }
+
+  private void recordProgress(ReplicatedStore store, Life life) {
+    Dice dice = new Dice(simulation);
+    while (!ledger.isStopped()) {
+      try {
+        Revision revision = revisionOf(store);
+        long index = StoreInternals.state(store).machine().appliedIndex();
+        dice.sleepUpTo(1_000);
+        if (StoreInternals.durableIndex(store) >= index) {
+          life.stored = revision;
+        }
+      } catch (StoreException e) {
+        // A repair or a recovery may replace the data.
+        life.stored = Revision.ZERO;
+        dice.sleepUpTo(1_000);
+      }
+    }
+    life.stored = Revision.ZERO;
+  }
+
+  /**
+   * Opens a watch, a view and a subscription, none of which may report what is {@code known} as
+   * news.
+   */
+  private void observe(SimulatedMember member, ReplicatedStore store, Revision known) {
+    TreeSet<Revision> watched = new TreeSet<>();
+    Watcher watcher =
+        store
+            .watch()
+            .prefix(
+                WriteLedger.PREFIX,
+                signal -> {
+                  if (signal instanceof WatchSignal.Events events) {
+                    events.events().forEach(event -> watched.add(event.keyValue().modRevision()));
+                  }
+                });
+    Supplier<List<Revision>> laterWrites = ledger.laterWrites();
+    int history = ledger.history();
+    LiveView view = store.watch().view(KeyRange.prefix(WriteLedger.PREFIX + "1"));
+    var unused =
+        view.ready()
+            .thenRun(
+                () ->
+                    require(
+                        !view.revision().isBefore(known),
+                        member + " opens a view before revision " + known));
+    Topic<String> topic = store.coordination().topic("starts", Codec.utf8());
+    var subscription =
+        topic.subscribe(
+            TopicStart.now(),
+            new TopicListener<>() {
+              @Override
+              public void onMessages(TopicBatch<String> batch) {
+                batch.messages().forEach(message -> requireNew(member, message.revision(), known));
+              }
+
+              @Override
+              public void onGap(TopicGap gap) {}
+            });
+    Runnable end =
+        () -> {
+          try (watcher;
+              view;
+              subscription) {
+            topic.publish(member.name());
+            simulation.sleep(OBSERVED);
+          } catch (StoreException e) {
+            // The cluster is unavailable or full.
+          }
+          if (!watched.isEmpty() && history == ledger.history()) {
+            requireNew(member, watched.first(), known);
+            laterWrites.get().stream()
+                .filter(revision -> revision.isBefore(watched.last()))
+                .forEach(
+                    revision ->
+                        require(
+                            watched.contains(revision),
+                            "the first watch of " + member + " misses revision " + revision));
+          }
+        };
+    new Thread(end, "first watch").start();
+  }
+
+  private void requireNew(SimulatedMember member, Revision reported, Revision known) {
+    require(
+        reported.isAfter(known),
+        member + " reports revision " + reported + " as new, although it opened after " + known);
+  }
+
+  private void require(boolean holds, String violation) {
+    if (!holds) {
+      simulation.fail(violation);
+    }
+  }
+}
