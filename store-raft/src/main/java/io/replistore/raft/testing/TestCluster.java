@@ -63,30 +63,38 @@ public final class TestCluster implements AutoCloseable {
   }
 
   private TestMember newMember(String name, UnaryOperator<RaftStoreConfig.Builder> others) {
+    Optional<MemoryDisk> memory =
+        options.directory().isPresent()
+            ? Optional.empty()
+            : Optional.of(new MemoryDisk(context.directory(name), memoryShare() / 4 * 3));
+    return new TestMember(name, configOf(name, others).build(), wires, memory);
+  }
+
+  /**
+   * In memory, 3/4 of a member's share are for its state, and the rest for its log and flushed
+   * state.
+   */
+  private long memoryShare() {
+    return MemoryBudget.inMemoryBytes() / options.size();
+  }
+
+  private RaftStoreConfig.Builder configOf(
+      String name, UnaryOperator<RaftStoreConfig.Builder> others) {
     RaftStoreConfig.Builder defaults = RaftStoreConfig.builder().requestTimeout(REQUEST_TIMEOUT);
-    // In memory, 3/4 of a member's share are for its state, and the rest for its log and flushed
-    // state.
-    long share = MemoryBudget.inMemoryBytes() / options.size();
+    long share = memoryShare();
     if (options.directory().isEmpty()) {
       defaults
           .snapshotLogBytes(Math.min(share / 16, 256L << 20))
           .snapshotEntries(Math.min(share / 16 / MemoryBudget.ENTRY_OVERHEAD_BYTES, 100_000));
     }
     RaftStoreConfig.Builder builder = options.config().apply(defaults);
-    RaftStoreConfig config =
-        others
-            .apply(builder)
-            .clusterName(context.name())
-            .self(name, context.address(name))
-            .dataDirectory(context.directory(name))
-            // The members of a test cluster do not open ports.
-            .allowPlaintextOutsideLoopback()
-            .build();
-    Optional<MemoryDisk> memory =
-        options.directory().isPresent()
-            ? Optional.empty()
-            : Optional.of(new MemoryDisk(context.directory(name), share / 4 * 3));
-    return new TestMember(name, config, wires, memory);
+    return others
+        .apply(builder)
+        .clusterName(context.name())
+        .self(name, context.address(name))
+        .dataDirectory(context.directory(name))
+        // The members of a test cluster do not open ports.
+        .allowPlaintextOutsideLoopback();
   }
 
   /** Opens a cluster of three members in memory; see {@link #open(UnaryOperator)}. */
@@ -147,10 +155,23 @@ public final class TestCluster implements AutoCloseable {
     if (others.contains(name)) {
       throw new InvalidArgumentException("name", name, "is already used by another member");
     }
-    TestMember joining = newMember(name, config -> options.apply(config.join(list(others))));
+    UnaryOperator<RaftStoreConfig.Builder> own = config -> options.apply(config.join(list(others)));
+    TestMember joining = newMember(name, own);
+    RaftStoreConfig.Builder first = configOf(name, own);
+    if (first.build().voters().isEmpty() && !isAdded(name)) {
+      first.catchUpTimeout(
+          Duration.ZERO); // The test can add it only after this method has returned.
+    }
     members.add(joining);
-    ReplicatedStore unused = joining.restart();
+    ReplicatedStore unused = joining.open(first.build());
     return joining;
+  }
+
+  private boolean isAdded(String name) {
+    return members.stream()
+        .filter(member -> member.status().isPresent())
+        .flatMap(member -> member.store().cluster().members().stream())
+        .anyMatch(member -> member.id().name().equals(name));
   }
 
   /**

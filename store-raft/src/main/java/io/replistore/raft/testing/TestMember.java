@@ -168,12 +168,17 @@ public final class TestMember {
 
   /**
    * Opens the store again with the data that the member has kept. Like {@code RaftStore.open}, this
-   * does not wait for a leader.
+   * waits until the member has caught up if there is a leader, but not for a quorum.
    *
    * @return the new store
    * @throws MemberStateException if it is open
    */
-  public synchronized ReplicatedStore restart() {
+  public ReplicatedStore restart() {
+    return open(config);
+  }
+
+  /** Like {@link #restart}, with other options for this run. */
+  synchronized ReplicatedStore open(RaftStoreConfig options) {
     if (state() != State.DOWN) {
       throw new MemberStateException(name, state(), State.DOWN);
     }
@@ -183,7 +188,7 @@ public final class TestMember {
             .map(disk -> MemberEnvironment.on(disk, network, gate))
             .orElseGet(() -> MemberEnvironment.onDisk(network, gate));
     Running opened =
-        new Running(RaftMember.open(config, isNew ? environment : environment.listening()), gate);
+        new Running(RaftMember.open(options, isNew ? environment : environment.listening()), gate);
     isNew = false;
     running = opened;
     return opened.member.store();
