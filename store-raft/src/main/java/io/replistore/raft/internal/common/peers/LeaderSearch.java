@@ -3,9 +3,12 @@ package io.replistore.raft.internal.common.peers;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.Role;
 import io.replistore.core.health.MemberState;
+import io.replistore.core.util.Futures;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.Members;
+import io.replistore.raft.internal.common.context.PeerCalls;
 import io.replistore.raft.internal.common.context.PeerCalls.Target;
+import io.replistore.raft.internal.common.wire.PeerCall;
 import io.replistore.raft.internal.common.wire.ReportResponse;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,12 +48,7 @@ public final class LeaderSearch {
     CompletableFuture<Result> result = new CompletableFuture<>();
     CompletableFuture<Result> best =
         CompletableFuture.completedFuture(awaitsDiscovery ? Result.UNDECIDED : Result.NO_CLUSTER);
-    for (Target target : targets()) {
-      CompletableFuture<Result> reported =
-          prober
-              .peek(target, limit)
-              .thenApply(
-                  response -> response.map(LeaderSearch::resultOf).orElse(Result.NO_CLUSTER));
+    for (CompletableFuture<Result> reported : ask(limit)) {
       CompletableFuture<?> unused =
           reported.thenApply(one -> one == Result.LEADER && result.complete(one));
       best = best.thenCombine(reported, (one, other) -> one.compareTo(other) > 0 ? one : other);
@@ -60,21 +58,49 @@ public final class LeaderSearch {
   }
 
   /** A member that has moved is isolated for up to 3 s, and must find the leader meanwhile. */
-  private List<Target> targets() {
-    List<Target> targets = new ArrayList<>();
+  private List<CompletableFuture<Result>> ask(Duration limit) {
+    List<CompletableFuture<Result>> results = new ArrayList<>();
     for (MemberId id : members.contacts()) {
       if (members.isolation().isOn()) {
-        members.addresses().next(id).ifPresent(at -> targets.add(new Target(id, at, true)));
+        members
+            .addresses()
+            .next(id)
+            .ifPresent(at -> results.add(askMember(new Target(id, at, true), limit)));
       } else {
-        targets.add(Target.member(id));
+        results.add(askMember(Target.member(id), limit));
       }
     }
     if (needsDiscovery()) {
       members.addresses().discovered().stream()
           .filter(address -> !address.equals(members.selfAddress()))
-          .forEach(address -> targets.add(new Target(HeaderProbe.ANY, address, true)));
+          .forEach(address -> results.add(askAnyInstance(address, limit)));
     }
-    return targets;
+    return results;
+  }
+
+  private CompletableFuture<Result> askMember(Target member, Duration limit) {
+    return prober
+        .peek(member, limit)
+        .thenApply(response -> response.map(LeaderSearch::resultOf).orElse(Result.NO_CLUSTER));
+  }
+
+  /**
+   * A report needs the instance's name, but any instance relays the health that its leader sees.
+   */
+  private CompletableFuture<Result> askAnyInstance(String address, Duration limit) {
+    return context
+        .calls()
+        .call(
+            new Target(HeaderProbe.ANY, address, true),
+            PeerCall.RELAYED_HEALTH,
+            PeerCall.Empty.VALUE,
+            limit)
+        .thenApply(health -> Result.LEADER)
+        .exceptionally(
+            error ->
+                Futures.cause(error) instanceof PeerCalls.NotSentException
+                    ? Result.NO_CLUSTER
+                    : Result.UNDECIDED);
   }
 
   /** Otherwise the member table names the peers. */
