@@ -15,7 +15,8 @@ package io.replistore.api.watch;
  *   <li>Exceptions: an exception ends the watcher. Its last signal is then {@link
  *       WatchSignal.Closed} with that exception as the cause. An exception from the last signal
  *       itself is only logged.
- *   <li>Last call: exactly one {@link WatchSignal.Compacted} or {@link WatchSignal.Closed}.
+ *   <li>Last call: exactly one {@link WatchSignal.Compacted} or {@link WatchSignal.Closed}. The
+ *       store logs a warning for the former, unless the listener is a {@link WatchHandler}.
  * </ul>
  *
  * <p>In an in-memory store with a manual clock, the listener runs on the thread that made the write

@@ -10,6 +10,7 @@ import io.replistore.api.watch.Watcher;
 import io.replistore.api.watch.Watches;
 import io.replistore.core.engine.state.LocalState;
 import io.replistore.core.frontend.Callbacks;
+import io.replistore.core.frontend.CompactionWarning;
 import io.replistore.core.recipes.view.OpenViews;
 import io.replistore.core.recipes.view.ViewContext;
 import io.replistore.core.threads.Dispatcher;
@@ -19,6 +20,7 @@ import java.util.function.UnaryOperator;
 final class EngineWatches implements Watches, AutoCloseable {
   private final LocalState state;
   private final OpenViews views;
+  private final CompactionWarning warning;
 
   /**
    * Creates the watches of {@code state}.
@@ -32,6 +34,7 @@ final class EngineWatches implements Watches, AutoCloseable {
       Callbacks callbacks,
       Callbacks ownCallbacks) {
     this.state = state;
+    this.warning = new CompactionWarning(state.ticker());
     this.views =
         new OpenViews(
             new ViewContext(
@@ -51,7 +54,8 @@ final class EngineWatches implements Watches, AutoCloseable {
   public Watcher watch(
       KeyRange range, UnaryOperator<WatchOptions> options, WatchListener listener) {
     state.serving().checkNotStopped();
-    return settled(state.hub().register(range, options.apply(WatchOptions.DEFAULT), listener));
+    WatchOptions chosen = options.apply(WatchOptions.DEFAULT);
+    return settled(state.hub().register(range, chosen, warning.around(range, listener)));
   }
 
   private Watcher settled(Watcher registered) {

@@ -2,6 +2,7 @@ package io.replistore.core.recipes.scope;
 
 import io.replistore.api.KeyRange;
 import io.replistore.api.StoredList;
+import io.replistore.api.internal.CompactionAware;
 import io.replistore.api.view.LiveView;
 import io.replistore.api.view.ViewOptions;
 import io.replistore.api.watch.Event;
@@ -39,7 +40,8 @@ record NamespacedWatches(Watches watches, KeyPrefix prefix, NamespacedResponses 
 
   private WatchListener own(WatchListener listener) {
     Objects.requireNonNull(listener, "listener");
-    return signal -> listener.onSignal(own(signal));
+    WatchListener translating = signal -> listener.onSignal(own(signal));
+    return CompactionAware.test(listener) ? (CompactionAware) translating::onSignal : translating;
   }
 
   private WatchSignal own(WatchSignal signal) {

@@ -32,6 +32,7 @@ import io.replistore.client.internal.transport.Transport;
 import io.replistore.client.internal.watch.Watchers;
 import io.replistore.core.duty.Duties;
 import io.replistore.core.frontend.Callbacks;
+import io.replistore.core.frontend.CompactionWarning;
 import io.replistore.core.frontend.LatencyRecorder;
 import io.replistore.core.frontend.RootRecipeStore;
 import io.replistore.core.frontend.StoreSettings;
@@ -157,7 +158,9 @@ public final class Client {
     Callbacks callbacks = Callbacks.ofApplication(threads.callbacks());
     Callbacks ownCallbacks = Callbacks.ofLibrary(threads.dispatch());
     WatchStart watchStart = new WatchStart(keyValues.requests(), loop);
-    Watches ownWatches = new RemoteWatches(watchers, watchStart, threads.dispatch(), this::views);
+    CompactionWarning warning = new CompactionWarning(threads.ticker());
+    Watches ownWatches =
+        new RemoteWatches(watchers, watchStart, threads.dispatch(), warning, this::views);
     views =
         new OpenViews(
             new ViewContext(
@@ -176,7 +179,7 @@ public final class Client {
             this,
             keyValues,
             leases,
-            new RemoteWatches(watchers, watchStart, pools.listeners(), this::views),
+            new RemoteWatches(watchers, watchStart, pools.listeners(), warning, this::views),
             callbacks);
     RecipeStore reserve =
         newRecipeStore(

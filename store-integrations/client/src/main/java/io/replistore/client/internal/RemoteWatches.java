@@ -9,6 +9,7 @@ import io.replistore.api.watch.WatchOptions;
 import io.replistore.api.watch.Watcher;
 import io.replistore.api.watch.Watches;
 import io.replistore.client.internal.watch.Watchers;
+import io.replistore.core.frontend.CompactionWarning;
 import io.replistore.core.recipes.view.OpenViews;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
@@ -16,7 +17,11 @@ import java.util.function.UnaryOperator;
 
 /** Opens watchers whose listeners run on {@code threads}, and views. */
 record RemoteWatches(
-    Watchers watchers, WatchStart start, Executor threads, Supplier<OpenViews> views)
+    Watchers watchers,
+    WatchStart start,
+    Executor threads,
+    CompactionWarning warning,
+    Supplier<OpenViews> views)
     implements Watches {
   @Override
   public Watcher watch(
@@ -25,7 +30,7 @@ record RemoteWatches(
     if (chosen.start().isEmpty()) {
       start.catchUp(range);
     }
-    return watchers.open(range, chosen, listener, threads);
+    return watchers.open(range, chosen, warning.around(range, listener), threads);
   }
 
   @Override

@@ -4,7 +4,7 @@ import io.replistore.api.KeyRange;
 import io.replistore.api.Revision;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.api.error.StoreException;
-import io.replistore.api.watch.WatchListener;
+import io.replistore.api.internal.CompactionAware;
 import io.replistore.api.watch.Watcher;
 import io.replistore.core.recipes.job.Failures;
 import io.replistore.core.recipes.job.JobKeys;
@@ -76,7 +76,7 @@ final class RerunRequests {
     }
     // The end of the watch also leads back to polling, so the watch needs no recovery either.
     AtomicBoolean isOpen = new AtomicBoolean(true);
-    WatchListener listener =
+    CompactionAware listener =
         signal -> {
           if (isOpen.get()) {
             emptyAtRevision = -1;

@@ -4,6 +4,7 @@ import io.replistore.api.Header;
 import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.error.StoreClosedException;
+import io.replistore.api.internal.CompactionAware;
 import io.replistore.api.kv.RangeResult;
 import io.replistore.api.watch.WatchSignal;
 import io.replistore.api.watch.Watcher;
@@ -88,7 +89,7 @@ final class LockWaiter extends CompletableFuture<Header> {
               .watch(
                   KeyRange.single(other.key()),
                   o -> o.withoutPuts().from(before.revision().next()),
-                  change::complete);
+                  (CompactionAware) change::complete);
       watcher = opened;
       if (isDone()) {
         clean();

@@ -4,6 +4,7 @@ import io.replistore.api.KeyValue;
 import io.replistore.api.Revision;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.CompactionAware;
 import io.replistore.api.kv.RangeResult;
 import io.replistore.api.watch.WatchSignal;
 import io.replistore.api.watch.Watcher;
@@ -102,7 +103,8 @@ final class ObserveStream implements Call.Requests<LeaderRequest> {
   private void watch(KeyQueue queue) {
     if (needsWatcher) {
       needsWatcher = false;
-      watcher = caller.store().watch().watch(queue.range(), o -> o, signal -> on(signal, queue));
+      CompactionAware listener = signal -> on(signal, queue);
+      watcher = caller.store().watch().watch(queue.range(), o -> o, listener);
       if (isClosed) {
         onClosed();
       }
