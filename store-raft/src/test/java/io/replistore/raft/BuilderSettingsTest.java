@@ -65,6 +65,14 @@ class BuilderSettingsTest {
   }
 
   @Test
+  void catchUpTimeout_isRead_andMayBeZero() throws IOException {
+    assertThat(read("").catchUpTimeout()).hasSeconds(10);
+    assertThat(read("replistore.catch-up-timeout=1m").catchUpTimeout()).hasMinutes(1);
+    assertThat(read("replistore.catch-up-timeout=0").catchUpTimeout()).isZero();
+    assertThat(read("", Map.of("REPLISTORE_CATCH_UP_TIMEOUT", "0s")).catchUpTimeout()).isZero();
+  }
+
+  @Test
   void variables_ofOtherPrograms_areNoTypos() throws IOException {
     Map<String, String> others =
         Map.of(

@@ -123,6 +123,8 @@ class PropertiesTest {
           never-votes,               true,       neverVotes=true
           never-bootstraps,          true,       neverBootstraps=true
           autopilot-grace-period,    5m,         autopilotGracePeriod=PT5M
+          catch-up-timeout,          30s,        catchUpTimeout=PT30S
+          catch-up-timeout,          0,          catchUpTimeout=PT0S
           learners-max,              7,          learnersMax=7
           also-bind,                 [::1]:7401, alsoBind=[[::1]:7401]
           leader-lease-reads,        true,       leaderLeaseReads=true
@@ -241,6 +243,8 @@ class PropertiesTest {
           also-bind        | 0.0.0.0:7401     | replistore.plaintext-allowed=true
           discover         | orders           | host:port
           zone             | ${ZONE}          | placeholder
+          catch-up-timeout | 10               | 10 milliseconds
+          catch-up-timeout | 2d               | PT24H
           learners-max     | 101              | at most 100
           autopilot-grace-period | 900        | 900 milliseconds
           rocks-db-memory-bytes | 1MB         | at least
