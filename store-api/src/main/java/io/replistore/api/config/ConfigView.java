@@ -34,9 +34,9 @@ import java.util.function.Consumer;
  * survive a restart.
  *
  * <p><b>Without a leader.</b> The configuration is available as soon as the view has been created.
- * The configuration is read from the local data of this member, so it may be stale, but an
- * application can start while no other member is reachable. A new member has no data yet, and
- * returns the defaults until the view is {@link #ready}.
+ * The configuration is read from the local data of this member, so an application can start while
+ * no other member is reachable. A member that has opened without catching up with a leader shows
+ * its old values, or the defaults if it is new, until the view is {@link #ready}.
  *
  * <p><b>Changes.</b> {@link #change} validates a change with the reader before writing it. The keys
  * can also be put directly, but that is not validated: invalid content is then rejected by every

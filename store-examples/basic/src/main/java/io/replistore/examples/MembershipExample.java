@@ -16,17 +16,19 @@ public final class MembershipExample {
   /** Stores the data below the given directory, and prints the members after each change. */
   public static void main(String[] args) {
     Path root = Path.of(args[0]);
-    try (ReplicatedStore store = openNodeA(root.resolve("a"));
-        ReplicatedStore joining = openNodeB(root.resolve("b"))) {
+    try (ReplicatedStore store = openNodeA(root.resolve("a"))) {
       store.kv().put("/config/rate", "100");
       print("at first", store);
 
       Membership membership = store.cluster().membership();
-      membership.add(MemberId.of("node-b"), "127.0.0.1:7411", Duration.ofMinutes(5));
-      print("added", joining);
-      membership.remove(MemberId.of("node-a"));
-      print("removed", joining);
-      System.out.println("rate: " + joining.kv().get("/config/rate").utf8());
+      membership.addLearner(MemberId.of("node-b"), "127.0.0.1:7411");
+      try (ReplicatedStore joining = openNodeB(root.resolve("b"))) {
+        membership.add(MemberId.of("node-b"), "127.0.0.1:7411", Duration.ofMinutes(5));
+        print("added", joining);
+        membership.remove(MemberId.of("node-a"));
+        print("removed", joining);
+        System.out.println("rate: " + joining.kv().get("/config/rate").utf8());
+      }
     }
   }
 
@@ -44,7 +46,7 @@ public final class MembershipExample {
         RaftStoreConfig.builder()
             .clusterName("orders")
             .self("node-b", "127.0.0.1:7411")
-            .join("node-a=127.0.0.1:7410") // instead of peers: it waits to be added
+            .join("node-a=127.0.0.1:7410") // instead of peers
             .dataDirectory(directory)
             .build());
   }
