@@ -46,7 +46,7 @@ class ResignationGainTest {
               "- isResigning.compareAndSet(false, true)",
               "+ false"));
 
-  private static final String SAMPLE = "^SLOW_SYNCS (ALL|LEADER_BESIDE_ONE)$";
+  private static final String SAMPLE = "^(VERY_SLOW_SYNCS LEADER|SLOW_SYNCS LEADER_BESIDE_ONE)$";
   private static final int SEEDS = Integer.getInteger("replistore.seeds", 3);
   private static final long FIRST_SEED = Long.getLong("replistore.seed", 1);
 

@@ -123,7 +123,7 @@ class SlowElectionTest {
 
     LastingFault.HUNG_DISK.inject(simulation.network(), leader, followers);
 
-    assertThat(timeUntil(() -> put(followers.get(1)))).isLessThan(Duration.ofSeconds(15));
+    assertThat(timeUntil(() -> put(followers.get(1)))).isLessThan(OUTAGE_MAX);
     leader.kill();
   }
 

@@ -166,7 +166,7 @@ public final class ControlPlane implements ControlLoop.Round {
     configured = new ConfiguredPeers(context, peers, state::fail);
     splitBrain = new SplitBrainGuard(context, peers);
     watchdog = new ReplicationWatchdog(context, prober, replication);
-    resignation = new Resignation(context, peers, node, requests.transfer());
+    resignation = new Resignation(context, node, requests.transfer());
     addresses = new AddressUpdates(context, prober);
     lookup = new AddressLookup(context, base.storeThreads().events(), loop::react);
     reporter = new SettingsReporter(context, loop);

@@ -3,7 +3,6 @@ package io.replistore.raft.internal.control.health;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.leaderlease.LeadershipTransfer;
-import io.replistore.raft.internal.common.peers.KnownPeers;
 import io.replistore.raft.internal.io.jraft.JRaftNode;
 import io.replistore.raft.internal.io.jraft.MemberNode;
 import io.replistore.raft.internal.io.jraft.fitness.LeaderFitness;
@@ -29,14 +28,8 @@ public final class Resignation {
   /** A transfer that fails has stopped writes for an election timeout. */
   private static final long PAUSE_NANOS_MAX = Duration.ofMinutes(1).toNanos();
 
-  /**
-   * A leader that hangs for twice the default request timeout completes no write, so an attempt
-   * cannot cost one. The others may reach a voter that this leader cannot.
-   */
-  private static final long HUNG_NANOS = Duration.ofSeconds(10).toNanos();
-
   private final MemberContext context;
-  private final KnownPeers peers;
+
   private final MemberNode node;
   private final LeadershipTransfer handover;
   private final AtomicBoolean isResigning = new AtomicBoolean();
@@ -46,10 +39,9 @@ public final class Resignation {
   private volatile long attemptedNanos;
   private volatile long pauseNanos;
 
-  public Resignation(
-      MemberContext context, KnownPeers peers, MemberNode node, LeadershipTransfer handover) {
+  public Resignation(MemberContext context, MemberNode node, LeadershipTransfer handover) {
     this.context = context;
-    this.peers = peers;
+
     this.node = node;
     this.handover = handover;
   }
@@ -75,20 +67,27 @@ public final class Resignation {
     }
   }
 
-  /** Whether the voters that would keep no request waiting form a quorum. */
+  /**
+   * Whether another leader would have a prompt quorum, and this one cannot serve as well with it.
+   */
   private boolean gains(JRaftNode running, LeaderFitness.Finding own) {
     List<MemberId> voters = context.members().voters();
-    long prompt = voters.stream().filter(id -> isPrompt(id, running, own)).count();
-    return prompt > voters.size() / 2 || own.nanos() >= HUNG_NANOS;
-  }
-
-  /** A poll counts too, because a read of this leader's log can block its heartbeats to a voter. */
-  private boolean isPrompt(MemberId voter, JRaftNode running, LeaderFitness.Finding own) {
-    if (voter.equals(context.members().self())) {
-      return !own.slowsAnyQuorum();
+    int followers = 0;
+    int stranded = 0;
+    for (MemberId id : voters) {
+      if (!id.equals(context.members().self())
+          && running.asSuccessor(id).isFitterThan(own.nanos())) {
+        if (running.isResponding(id)) {
+          followers++;
+        } else if (running.node().fitness().isStranded(id)) {
+          stranded++; // for example by a hung read of this leader's log
+        }
+      }
     }
-    boolean responds = running.isResponding(voter) || peers.isServing(voter);
-    return responds && running.asSuccessor(voter).isFitterThan(own.nanos());
+    int quorum = voters.size() / 2 + 1;
+    return followers >= quorum
+        ? !own.isHiddenByFollowers()
+        : followers + stranded + (own.slowsAnyQuorum() ? 0 : 1) >= quorum;
   }
 
   private void attempt(

@@ -204,7 +204,8 @@ public final class MemberNode implements Supplier<@Nullable JRaftNode>, Prober.S
         log.writtenIndex(),
         log.committedIndex(),
         log.appliedIndex(),
-        applySteps());
+        applySteps(),
+        log.isFilling(running.node().getRaftOptions().getMaxLogsInMemoryBytes()));
   }
 
   /** A node stops waiting for its own shutdown, but a hung write still uses the directory. */

@@ -178,6 +178,14 @@ public record NodeProgress(
     return log instanceof LogManagerImpl manager ? manager.memoryBytes() : 0;
   }
 
+  /** Whether the pending entries take half of {@code bytesMax}, or half of the log's queue. */
+  boolean isFilling(long bytesMax) {
+    return pendingBytes() > bytesMax / 2
+        || (log instanceof LogManagerImpl manager
+            && manager.disruptor().getRingBuffer().remainingCapacity()
+                < manager.disruptor().getBufferSize() / 2);
+  }
+
   boolean hasLogFailed() {
     return log instanceof LogManagerImpl manager && manager.hasError();
   }

@@ -51,6 +51,10 @@ abstract class VotingNode extends NodeImpl {
    */
   @Override
   public Message handlePreVoteRequest(RequestVoteRequest request) {
+    PeerId candidate = new PeerId();
+    if (candidate.parse(request.getServerId())) {
+      fitness.onPreVoteRequest(PeerIds.memberAt(candidate));
+    }
     if (isLeader(false)) {
       return rejection(request);
     }

@@ -47,10 +47,12 @@ public final class LeaderFitness {
    * The progress of the member's log.
    *
    * @param steps increases while an entry is being applied
+   * @param isFilling whether the pending entries take half of the memory that they may take
    */
-  public record Progress(long last, long written, long committed, long applied, long steps) {
+  public record Progress(
+      long last, long written, long committed, long applied, long steps, boolean isFilling) {
     /** For a member that has no log to work on. */
-    public static final Progress NONE = new Progress(0, 0, 0, 0, 0);
+    public static final Progress NONE = new Progress(0, 0, 0, 0, 0, false);
 
     private long work() {
       return applied + steps;
@@ -61,8 +63,11 @@ public final class LeaderFitness {
    * A delay, and the cause that has contributed to it last.
    *
    * @param slowsAnyQuorum whether this member would also delay commits and elections as a follower
+   * @param isHiddenByFollowers whether a leader can serve in spite of it, as long as its followers
+   *     form a quorum
    */
-  public record Finding(long nanos, Cause cause, boolean slowsAnyQuorum) {}
+  public record Finding(
+      long nanos, Cause cause, boolean slowsAnyQuorum, boolean isHiddenByFollowers) {}
 
   private final Ticker ticker;
   private final Supplier<Progress> progress;
@@ -82,6 +87,10 @@ public final class LeaderFitness {
   @GuardedBy("this")
   private final Delay writes = new Delay();
 
+  /** Like {@link #delay}, but the writes count only while they fill the memory. */
+  @GuardedBy("this")
+  private final Delay exposed = new Delay();
+
   /** Like {@link #delay}, but only pauses of the apply thread count, and not its backlog. */
   @GuardedBy("this")
   private final Delay stuck = new Delay();
@@ -92,7 +101,7 @@ public final class LeaderFitness {
   @GuardedBy("this")
   private long stuckSinceNanos;
 
-  private volatile Finding measured = new Finding(0, Cause.APPLY, false);
+  private volatile Finding measured = new Finding(0, Cause.APPLY, false, true);
   private volatile long sampledNanos;
   private volatile boolean isSick;
   private volatile Optional<Cause> handicap = Optional.empty();
@@ -117,7 +126,8 @@ public final class LeaderFitness {
     return new Finding(
         Math.max(own.nanos(), UNFIT_NANOS),
         own.nanos() < UNFIT_NANOS ? other.get() : own.cause(),
-        own.slowsAnyQuorum() || other.get() == Cause.NETWORK);
+        own.slowsAnyQuorum() || other.get() == Cause.NETWORK,
+        false);
   }
 
   private Finding measured() {
@@ -142,7 +152,9 @@ public final class LeaderFitness {
 
     Cause longest = wait == apply ? Cause.APPLY : wait == write ? Cause.LOG_WRITE : Cause.LOG_READ;
     Cause cause = delayNanos > measured.nanos() ? longest : measured.cause();
-    measured = new Finding(delayNanos, cause, writes.with(write, elapsed) >= Delay.LATE_NANOS);
+    boolean slowsAnyQuorum = writes.with(write, elapsed) >= Delay.LATE_NANOS;
+    long exposedNanos = exposed.with(log.isFilling() ? wait : Math.max(apply, read), elapsed);
+    measured = new Finding(delayNanos, cause, slowsAnyQuorum, exposedNanos < UNFIT_NANOS);
 
     long nextStep = log.work() + (log.applied() < log.committed() ? 1 : 0);
     long paused = pause.ageNanos(log.work(), nextStep, nanos);

@@ -22,9 +22,10 @@ class LeaderFitnessTest {
   private long written;
   private long applied;
   private long steps;
+  private boolean isFilling;
   private final LeaderFitness fitness =
       new LeaderFitness(
-          ticker, () -> new Progress(last, written, last, applied, steps), reads, votes);
+          ticker, () -> new Progress(last, written, last, applied, steps, isFilling), reads, votes);
 
   /** Runs {@code work} and takes a sample at each heartbeat. */
   private long delayAfter(int seconds, Runnable work) {
@@ -133,6 +134,17 @@ class LeaderFitnessTest {
 
     assertThat(fitness.now().cause()).isEqualTo(Cause.APPLY);
     assertThat(fitness.now().slowsAnyQuorum()).isTrue();
+  }
+
+  @Test
+  void logWriteHangs_isHiddenByFollowersUntilItFillsTheMemory() {
+    delayAfter(60, () -> applied = ++last);
+    assertThat(fitness.now().isHiddenByFollowers()).isTrue();
+
+    isFilling = true;
+    delayAfter(2, () -> applied = ++last);
+
+    assertThat(fitness.now().isHiddenByFollowers()).isFalse();
   }
 
   @Test
