@@ -1,6 +1,5 @@
 package io.replistore.server;
 
-
 import io.replistore.api.StoreLimits;
 import io.replistore.api.backup.BackupSchedule;
 import io.replistore.api.maintenance.AutoCompaction;
