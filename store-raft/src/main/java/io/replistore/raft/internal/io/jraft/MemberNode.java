@@ -122,9 +122,12 @@ public final class MemberNode implements Supplier<@Nullable JRaftNode>, Prober.S
     return marks;
   }
 
-  /** Whether the node is still applying entries that this member had applied before a crash. */
+  /**
+   * Whether the node is still applying entries that this member had applied before a crash. The
+   * state's own index would not do, because it advances before a batch is readable.
+   */
   public boolean isReplaying() {
-    return stateIndex() < marks.replayIndex();
+    return appliedIndex() < marks.replayIndex();
   }
 
   /** Increases while an entry is being applied, which can change any number of keys. */
