@@ -60,10 +60,19 @@ final class OpeningWait {
       LeaderSearch.Result result =
           await(member.assembly().leaderSearch().run(deadline.left()), deadline)
               .orElse(LeaderSearch.Result.UNDECIDED);
-      if (result != LeaderSearch.Result.UNDECIDED) {
-        return result == LeaderSearch.Result.LEADER;
+      if (result == LeaderSearch.Result.LEADER) {
+        return true;
+      }
+      if (result == LeaderSearch.Result.NO_CLUSTER && !deadline.isOver()) {
+        return false;
       }
       sleep(SEARCH_PAUSE);
+    }
+    if (mayCatchUp()) {
+      log.info(
+          "no peer has reported a leader in time; this member may show old data until it has one store={} member={}",
+          config.clusterName(),
+          config.self());
     }
     return false;
   }
