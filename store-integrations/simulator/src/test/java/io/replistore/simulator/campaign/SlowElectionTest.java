@@ -2,8 +2,10 @@ package io.replistore.simulator.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.replistore.api.Bytes;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.NeedsProcesses;
+import io.replistore.simulator.ClusterOptions;
 import io.replistore.simulator.Internals;
 import io.replistore.simulator.ProcessDownException;
 import io.replistore.simulator.Simulated;
@@ -14,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
 
 /** Elections and resignations among members with slow disks, with default options. */
@@ -127,9 +130,34 @@ class SlowElectionTest {
     leader.kill();
   }
 
+  @Simulated(seeds = 1)
+  void leaderHangsWhileAVoterNeedsItsSnapshot_resigns(Simulation unused) {
+    start(o -> o.config(c -> c.snapshotEntries(5).snapshotBytesPerSecond(1 << 20)));
+    SimulatedMember leader = cluster.leader();
+    List<SimulatedMember> followers = followers();
+    followers.get(0).stop();
+    for (int i = 0; i < 30; i++) {
+      byte[] value = new byte[400 << 10];
+      simulation.random().nextBytes(value);
+      leader.call(() -> leader.store().kv().put(Bytes.utf8("/large"), Bytes.of(value)));
+    }
+    followers.get(0).restart();
+    simulation.sleep(Duration.ofSeconds(1));
+    long term = term(followers.get(1));
+
+    Internals.delaySyncs(leader, () -> Duration.ofHours(1));
+
+    assertThat(timeUntil(() -> term(followers.get(1)) > term)).isLessThan(Duration.ofSeconds(5));
+    leader.kill();
+  }
+
   private void start(int voters) {
+    start(o -> o.size(voters));
+  }
+
+  private void start(UnaryOperator<ClusterOptions> options) {
     simulation.checkInvariants();
-    cluster = simulation.cluster(o -> o.size(voters));
+    cluster = simulation.cluster(options);
     for (SimulatedMember member : cluster.members()) {
       Thread writer =
           new Thread(

@@ -29,7 +29,6 @@ public final class Resignation {
   private static final long PAUSE_NANOS_MAX = Duration.ofMinutes(1).toNanos();
 
   private final MemberContext context;
-
   private final MemberNode node;
   private final LeadershipTransfer handover;
   private final AtomicBoolean isResigning = new AtomicBoolean();
@@ -41,7 +40,6 @@ public final class Resignation {
 
   public Resignation(MemberContext context, MemberNode node, LeadershipTransfer handover) {
     this.context = context;
-
     this.node = node;
     this.handover = handover;
   }
@@ -77,10 +75,12 @@ public final class Resignation {
     for (MemberId id : voters) {
       if (!id.equals(context.members().self())
           && running.asSuccessor(id).isFitterThan(own.nanos())) {
-        if (running.isResponding(id)) {
+        // A hung read of this leader's log or snapshot keeps a healthy voter from acknowledging.
+        boolean responds = running.isResponding(id);
+        if (responds && !running.needsSnapshot(id)) {
           followers++;
-        } else if (running.node().fitness().isStranded(id)) {
-          stranded++; // for example by a hung read of this leader's log
+        } else if (responds || running.node().fitness().isStranded(id)) {
+          stranded++;
         }
       }
     }

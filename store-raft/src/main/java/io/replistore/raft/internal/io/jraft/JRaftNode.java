@@ -363,6 +363,11 @@ public final class JRaftNode implements AutoCloseable {
     return isResponding(PeerIds.memberAt(peer)) && progress().needsSnapshot(peer);
   }
 
+  /** Whether this leader's log lacks the entries that {@code id} needs next. */
+  public boolean needsSnapshot(MemberId id) {
+    return progress().needsSnapshot(peerId(id));
+  }
+
   /** Whether this member is the leader and {@code id} has responded within its timeout. */
   public boolean isResponding(MemberId id) {
     long timeoutMillis =

@@ -15,7 +15,7 @@ public final class LeaderFitness {
   /** From this delay, a member campaigns late and is the last choice as a successor. */
   public static final long DOUBTFUL_NANOS = Duration.ofSeconds(1).toNanos();
 
-  /** From this delay, a leader resigns. Less than half of the default request timeout. */
+  /** From this delay, a leader may resign. Less than half of the default request timeout. */
   public static final long UNFIT_NANOS = Duration.ofSeconds(2).toNanos();
 
   private static final long SAMPLE_NANOS = Duration.ofMillis(100).toNanos();
