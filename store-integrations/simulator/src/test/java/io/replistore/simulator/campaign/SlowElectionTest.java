@@ -141,13 +141,15 @@ class SlowElectionTest {
       simulation.random().nextBytes(value);
       leader.call(() -> leader.store().kv().put(Bytes.utf8("/large"), Bytes.of(value)));
     }
+    simulation.sleep(Duration.ofSeconds(5)); // Two more snapshots truncate the log.
     followers.get(0).restart();
     simulation.sleep(Duration.ofSeconds(1));
-    long term = term(followers.get(1));
+    long term = term(followers.get(0));
 
     Internals.delaySyncs(leader, () -> Duration.ofHours(1));
 
-    assertThat(timeUntil(() -> term(followers.get(1)) > term)).isLessThan(Duration.ofSeconds(5));
+    simulation.sleep(Duration.ofSeconds(5));
+    assertThat(term(followers.get(0))).isGreaterThan(term);
     leader.kill();
   }
 
