@@ -553,7 +553,7 @@ public final class RaftStoreConfig {
      * undo a call such as {@link #allowPlaintextOutsideLoopback}.
      *
      * @param sources {@code Properties}, {@code System.getenv()} or other maps; the last value of a
-     *     property wins
+     *     property wins, and {@code join} also replaces the {@code peers} of an earlier source
      * @throws InvalidConfigException if a property is unknown or malformed. An unknown environment
      *     variable is only logged, unless it looks like a typo
      * @since 0.6.0

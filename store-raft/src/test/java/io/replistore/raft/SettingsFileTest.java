@@ -44,6 +44,9 @@ class SettingsFileTest {
         PEERS + A + ",\\ \n  " + B,
         PEERS + A + "\n  " + B,
         PEERS + "\n  " + A + ",\n  " + B,
+        PEERS + "\n" + A + ",\n" + B,
+        PEERS + "\n" + A + ", " + B,
+        "replistore.peers:\n- " + A + "\n- " + B,
         "replistore:\n  peers: " + A + "," + B,
         PEERS + A + ",\n  " + B + " # the second",
         PEERS + A + "\n," + B,
@@ -77,6 +80,10 @@ class SettingsFileTest {
       strings = {
         PEERS + A + ",\ndb.address=127.0.0.1:5432",
         PEERS + A + "\ndb=127.0.0.1:5432",
+        PEERS + "\nlisten=127.0.0.1:8080",
+        PEERS + "\nbrokers=kafka-1:9092,kafka-2:9092",
+        "replistore.join=\n\n# the web server\nport:8080",
+        "REPLISTORE_PEERS=\n\n# the cache\nREDIS_URL=redis://localhost:6379",
         "  export REPLISTORE_DATA_DIRECTORY=other\n  export REPLISTORE_VOTERS=2",
         "  export REPLISTORE_NEVER_BOOTSTRAPS=maybe",
         "REPLISTORE_NEVER_BOOTSTRAPS=false\n  export REPLISTORE_NEVER_BOOTSTRAPS=true",
@@ -84,6 +91,25 @@ class SettingsFileTest {
       })
   void fileThatWorked_keepsItsMeaning(String text) throws IOException {
     assertThat(read(text)).hasToString(read("").toString());
+  }
+
+  @Test
+  void join_replacesThePeersOfAnEarlierSource() throws IOException {
+    String file = PEERS + B + ",c=127.0.0.1:3\nreplistore.voters=3";
+
+    assertThat(read(file, Map.of("REPLISTORE_JOIN", B)).peers()).isEmpty();
+    assertThat(read(file, Map.of("REPLISTORE_JOIN", B, "REPLISTORE_PEERS", "")).peers()).isEmpty();
+    assertThat(read(PEERS + A + "," + B, Map.of("REPLISTORE_JOIN", "")).peers()).hasSize(2);
+  }
+
+  /** Peers that replaced a join could bootstrap a second cluster. */
+  @Test
+  void peers_replaceNoJoin() {
+    String join = "replistore.join=" + B;
+
+    assertThatThrownBy(() -> read(join + "\n" + PEERS + A)).hasMessageContaining("together");
+    assertThatThrownBy(() -> read(join, Map.of("REPLISTORE_PEERS", A)))
+        .hasMessageContaining("together");
   }
 
   @Test

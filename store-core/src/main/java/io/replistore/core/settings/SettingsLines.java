@@ -35,6 +35,12 @@ final class SettingsLines {
       Pattern.compile(
           "[-,\\h\"]*+(?:([\\w.-]++)(?:=|:\\h++))?(?:\\w++://)?(?:[\\w.-]++|\\[[\\w:.%]++]):\\d++[\"\\h]*+(?:[,#\\\\].*)?");
 
+  private static final Pattern EMPTY = Pattern.compile("[^=:]*+[=:]");
+
+  /** An item with a dash or a comma, unless that is within the value of another property. */
+  private static final Pattern LISTED =
+      Pattern.compile("-.*|[^=]*,.*|.*,\\h*+(?:[\\\\#].*|[\\w.-]++=.*)?");
+
   private final String file;
   private final List<String> lines;
   private final Map<String, Integer> numbers = new HashMap<>();
@@ -106,9 +112,13 @@ final class SettingsLines {
     if (!item.matches() || OWN.matcher(lines.get(next).strip()).lookingAt()) {
       return false;
     }
+    boolean isIndented = indentation(next) > indentation(first);
+    if (first == last && EMPTY.matcher(lines.get(first).strip()).matches()) {
+      // An empty value means unset, so the application's own address may follow it.
+      return isIndented || LISTED.matcher(lines.get(next).strip()).matches();
+    }
     boolean isOpen =
         lines.get(last).strip().matches(".*[,\\\\=:]") || lines.get(next).strip().startsWith(",");
-    boolean isIndented = indentation(next) > indentation(first);
     boolean isPlainName = item.group(1) == null || !item.group(1).contains(".");
     return isOpen ? isIndented || isPlainName : isIndented && isPlainName;
   }

@@ -110,6 +110,10 @@ public final class SettingsReader {
                 throw at(placeOf.apply(name), inTwoSpellings(name));
               }
             });
+    if (!ValueFormats.unquote(set.getOrDefault(Options.PREFIX + "join", "")).isEmpty()) {
+      // So a further member can use the file of the initial ones. It never bootstraps a cluster.
+      texts.remove(Options.PREFIX + "peers");
+    }
     set.forEach(
         (name, text) -> {
           if ((name.equals(Options.PASSWORD) ? text : ValueFormats.unquote(text)).isEmpty()) {
