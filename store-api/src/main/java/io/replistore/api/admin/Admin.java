@@ -49,9 +49,9 @@ public interface Admin {
    * Returns the problems that need attention in this store and the namespaces inside it, worst
    * first. They include a missing quorum, unhealthy members and all alarms; see {@link
    * Problem#code}. For those, a member first calls {@link
-   * io.replistore.api.cluster.Cluster#health}. A client reports only its own health. It checks only
-   * the namespaces in which it has used recipes, and lists the others as {@link
-   * Problem.Kind#UNCHECKED}.
+   * io.replistore.api.cluster.Cluster#health}. A client reports only its own health, and waits up
+   * to its request timeout while it is still connecting. It checks only the namespaces in which it
+   * has used recipes, and lists the others as {@link Problem.Kind#UNCHECKED}.
    *
    * <p>The cost is bounded: the call checks 1,000 recipes per list and 100 namespaces, and cuts the
    * check short after 3 s. A limit that is reached, or a read that fails, is listed as {@link

@@ -21,6 +21,7 @@ import io.replistore.api.admin.QueueKind;
 import io.replistore.api.admin.QueueStatus;
 import io.replistore.api.admin.Usage;
 import io.replistore.api.cluster.ClusterHealth;
+import io.replistore.api.cluster.MemberHealth;
 import io.replistore.api.cluster.Role;
 import io.replistore.api.cluster.StoreStatus;
 import io.replistore.api.config.ConfigEdit;
@@ -29,6 +30,7 @@ import io.replistore.api.config.ConfigVersion;
 import io.replistore.api.coordination.FencingToken;
 import io.replistore.api.error.RequestException;
 import io.replistore.api.error.StoreClosedException;
+import io.replistore.api.error.UnavailableException;
 import io.replistore.api.internal.AdminOutcome;
 import io.replistore.api.internal.NamespaceAdmins;
 import io.replistore.api.internal.ProblemCheck;
@@ -110,6 +112,9 @@ record StoreAdmin(ReplicatedStore store, AdminScope scope)
 
   private List<Problem> health() {
     try {
+      if (store.status().role() == Role.CLIENT) {
+        awaitFirstContact();
+      }
       StoreStatus status = store.status();
       Optional<ClusterHealth> cluster =
           status.role() == Role.CLIENT ? Optional.empty() : Optional.of(store.cluster().health());
@@ -125,6 +130,18 @@ record StoreAdmin(ReplicatedStore store, AdminScope scope)
           .list();
     } catch (StoreClosedException e) {
       return List.of(); // Each of the other checks reports it.
+    }
+  }
+
+  /** A new client is not ready because it is still connecting, which is no problem yet. */
+  private void awaitFirstContact() {
+    List<MemberHealth> endpoints = store.cluster().health().members();
+    if (endpoints.isEmpty() || endpoints.stream().anyMatch(one -> one.lastError().isEmpty())) {
+      try {
+        store.cluster().awaitReady(scope.sessions().context().requestTimeout());
+      } catch (UnavailableException e) {
+        // The client's health has the reason.
+      }
     }
   }
 
