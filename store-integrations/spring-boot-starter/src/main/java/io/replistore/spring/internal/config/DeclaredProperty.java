@@ -30,7 +30,9 @@ record DeclaredProperty(String name, Bindable<?> target, boolean isAssigned) {
     if (SetterTypes.isSimple(type) || type.getName().startsWith("java.")) {
       return List.of();
     }
-    Constructor<?> constructor = BindConstructorProvider.DEFAULT.getBindConstructor(type, false);
+    Constructor<?> constructor =
+        OptionsBinding.constructorOf(type)
+            .orElseGet(() -> BindConstructorProvider.DEFAULT.getBindConstructor(type, false));
     if (constructor != null) {
       return Stream.of(constructor.getParameters())
           .map(
