@@ -4,8 +4,10 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.replistore.api.internal.Runbook;
+import io.replistore.gateway.shaded.etcd.KvPb.PutRequest;
 import io.replistore.gateway.shaded.grpc.Status;
 import io.replistore.gateway.shaded.grpc.StatusRuntimeException;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.net.ConnectException;
 import java.util.ArrayList;
@@ -16,11 +18,13 @@ import java.util.function.Consumer;
 /** The built-in client: etcdctl's commands for an emergency, and the admin views and operations. */
 public final class Ctl {
   private final Arguments arguments;
+  private final InputStream in;
   private final PrintStream out;
   private final PrintStream err;
 
-  private Ctl(Arguments arguments, PrintStream out, PrintStream err) {
+  private Ctl(Arguments arguments, InputStream in, PrintStream out, PrintStream err) {
     this.arguments = arguments;
+    this.in = in;
     this.out = out;
     this.err = err;
   }
@@ -33,16 +37,25 @@ public final class Ctl {
     PrintStream out = isAscii ? new PrintStream(System.out, true, UTF_8) : System.out;
     PrintStream err = isAscii ? new PrintStream(System.err, true, UTF_8) : System.err;
     try {
-      return run(typed.restore(arguments), System.getenv(), out, err);
+      return run(typed.restore(arguments), System.getenv(), System.in, out, err);
     } catch (CtlException e) {
       err.println("Error: " + e.getMessage());
       return 1;
     }
   }
 
-  /** Runs {@code arguments}; returns the exit code. */
+  /** Runs {@code arguments} with an empty standard input; returns the exit code. */
   public static int run(
       List<String> arguments, Map<String, String> environment, PrintStream out, PrintStream err) {
+    return run(arguments, environment, InputStream.nullInputStream(), out, err);
+  }
+
+  static int run(
+      List<String> arguments,
+      Map<String, String> environment,
+      InputStream in,
+      PrintStream out,
+      PrintStream err) {
     AdminCommands admin = new AdminCommands();
     Syntax syntax = new Syntax(admin);
     if (arguments.isEmpty() || arguments.contains("--help")) {
@@ -50,7 +63,7 @@ public final class Ctl {
       return 0;
     }
     try {
-      return new Ctl(syntax.parse(arguments, environment), out, err).run(syntax, admin);
+      return new Ctl(syntax.parse(arguments, environment), in, out, err).run(syntax, admin);
     } catch (CtlException e) {
       err.println(Output.printable(syntax.withoutSecrets("Error: " + e.getMessage(), arguments)));
     } catch (StatusRuntimeException e) {
@@ -70,7 +83,12 @@ public final class Ctl {
       case "endpoint" -> {
         return new MemberCommands(arguments, out).endpoints() ? 0 : 1;
       }
-      case "get", "put", "del", "watch" ->
+      case "put" -> {
+        // Standard input can be read only once, however many endpoints are tried.
+        PutRequest request = KeyCommands.putRequest(arguments, in);
+        onFirstReachable(endpoint -> new KeyCommands(arguments, out, endpoint).put(request));
+      }
+      case "get", "del", "watch" ->
           onFirstReachable(endpoint -> new KeyCommands(arguments, out, endpoint).run(command));
       case "member", "alarm", "move-leader", "snapshot", "compact", "finalize-upgrade" ->
           onFirstReachable(endpoint -> new MemberCommands(arguments, out).run(command, endpoint));

@@ -15,6 +15,8 @@ import io.replistore.gateway.shaded.etcd.WatchPb.WatchRequest;
 import io.replistore.gateway.shaded.etcd.WatchPb.WatchResponse;
 import io.replistore.gateway.shaded.google.protobuf.ByteString;
 import io.replistore.gateway.shaded.grpc.stub.StreamObserver;
+import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -32,16 +34,18 @@ final class KeyCommands {
   }
 
   void run(String command) {
-    KVBlockingStub keys = Timeouts.limited(KVGrpc.newBlockingStub(endpoint.channel()), arguments);
     switch (command) {
-      case "get" -> get(keys);
-      case "put" -> put(keys);
-      case "del" -> delete(keys);
+      case "get" -> get();
+      case "del" -> delete();
       default -> watch();
     }
   }
 
-  private void get(KVBlockingStub keys) {
+  private KVBlockingStub keys() {
+    return Timeouts.limited(KVGrpc.newBlockingStub(endpoint.channel()), arguments);
+  }
+
+  private void get() {
     ByteString key = arguments.key(1);
     RangeRequest request =
         RangeRequest.newBuilder()
@@ -51,7 +55,7 @@ final class KeyCommands {
             .setLimit(arguments.number("limit", 10))
             .setKeysOnly(arguments.isOn("keys-only"))
             .build();
-    keys.range(request).getKvsList().forEach(this::print);
+    keys().range(request).getKvsList().forEach(this::print);
   }
 
   private void print(MvccPb.KeyValue entry) {
@@ -67,25 +71,44 @@ final class KeyCommands {
     out.println();
   }
 
-  private void put(KVBlockingStub keys) {
-    PutRequest request =
-        PutRequest.newBuilder()
-            .setKey(arguments.key(1))
-            .setValue(ByteString.copyFrom(arguments.word(2, "the value"), UTF_8))
-            .setLease(arguments.number("lease", 16))
-            .setPrevKv(arguments.isOn("prev-kv"))
-            .build();
-    PutResponse done = keys.put(request);
+  /** As in etcdctl, the value is all of standard input unless it is an argument. */
+  static PutRequest putRequest(Arguments arguments, InputStream in) {
+    return PutRequest.newBuilder()
+        .setKey(arguments.key(1))
+        .setLease(arguments.number("lease", 16))
+        .setPrevKv(arguments.isOn("prev-kv"))
+        .setValue(
+            arguments.has(2)
+                ? ByteString.copyFrom(arguments.word(2, "the value"), UTF_8)
+                : readValue(in))
+        .build();
+  }
+
+  private static ByteString readValue(InputStream in) {
+    try {
+      ByteString value = ByteString.readFrom(in);
+      if (value.isEmpty()) { // A failed command earlier in the pipeline must not erase the value.
+        throw new CtlException("the value is missing; pass it as an argument or on standard input");
+      }
+      return value;
+    } catch (IOException e) {
+      throw new CtlException("cannot read the value from standard input: " + e);
+    }
+  }
+
+  void put(PutRequest request) {
+    PutResponse done = keys().put(request);
     out.println("OK");
     if (done.hasPrevKv()) {
       print(done.getPrevKv());
     }
   }
 
-  private void delete(KVBlockingStub keys) {
+  private void delete() {
     ByteString key = arguments.key(1);
     out.println(
-        keys.deleteRange(
+        keys()
+            .deleteRange(
                 DeleteRangeRequest.newBuilder()
                     .setKey(key)
                     .setRangeEnd(arguments.end(2, key))

@@ -44,7 +44,7 @@ final class Syntax {
   private static final String HELP =
       """
       get KEY [END]     [--prefix --from-key --rev N --limit N --keys-only --print-value-only]
-      put KEY VALUE     [--lease ID --prev-kv]
+      put KEY [VALUE]   [--lease ID --prev-kv]  (without VALUE, reads standard input)
       del KEY [END]     [--prefix --from-key]
       watch KEY [END]   [--prefix --from-key --rev N --prev-kv]
       compact [REVISION]  (discards older history; by default, all of it)

@@ -3,6 +3,7 @@ package io.replistore.server.ctl;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.NeedsSockets;
@@ -16,6 +17,7 @@ import io.replistore.gateway.shaded.etcd.AuthPb.AuthUserAddRequest;
 import io.replistore.gateway.shaded.etcd.AuthPb.AuthUserGrantRoleRequest;
 import io.replistore.gateway.shaded.grpc.ManagedChannel;
 import io.replistore.gateway.shaded.grpc.netty.NettyChannelBuilder;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -46,12 +48,23 @@ class CtlTest {
   }
 
   private String run(int code, String... words) {
+    return pipe(new byte[0], code, words);
+  }
+
+  private String pipe(byte[] input, int code, String... words) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     PrintStream print = new PrintStream(out, true, UTF_8);
     // The first endpoint is unreachable, so the next one is tried.
     String endpoints = "127.0.0.1:1,127.0.0.1:" + gateway.addresses().get(0).getPort();
     List<String> all = Stream.concat(Stream.of(words), Stream.of("--command-timeout=60s")).toList();
-    assertThat(Ctl.run(all, Map.of("ETCDCTL_ENDPOINTS", endpoints), print, print)).isEqualTo(code);
+    assertThat(
+            Ctl.run(
+                all,
+                Map.of("ETCDCTL_ENDPOINTS", endpoints),
+                new ByteArrayInputStream(input),
+                print,
+                print))
+        .isEqualTo(code);
     return out.toString(UTF_8).replace("\r", "");
   }
 
@@ -63,6 +76,17 @@ class CtlTest {
     assertThat(run(0, "get", "a/1", "--print-value-only")).isEqualTo("one\n");
     assertThat(run(0, "get", "--prefix", "", "--limit=1", "--keys-only")).isEqualTo("a/1\n\n");
     assertThat(run(0, "del", "--prefix", "a/")).isEqualTo("2\n");
+  }
+
+  @Test
+  void put_withoutAValue_readsStandardInput() {
+    byte[] binary = {0, (byte) 0xff, ' ', '\n'};
+    assertThat(pipe(binary, 0, "put", "a")).isEqualTo("OK\n");
+    assertThat(run(1, "put", "a")).contains("the value is missing");
+    assertThat(store.kv().get("a").find().orElseThrow().value()).isEqualTo(Bytes.of(binary));
+
+    pipe(binary, 0, "put", "a", "");
+    assertThat(store.kv().get("a").utf8()).isEmpty();
   }
 
   @Test
