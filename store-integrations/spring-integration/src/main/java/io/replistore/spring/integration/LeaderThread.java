@@ -57,6 +57,10 @@ final class LeaderThread {
     }
   }
 
+  LeadershipContext context() {
+    return context;
+  }
+
   boolean isEnding() {
     return ending.getCount() == 0;
   }

@@ -83,7 +83,7 @@ final class RegistryLock implements Lock {
 
   @Override
   public boolean tryLock(long time, TimeUnit unit) throws InterruptedException {
-    long deadline = System.nanoTime() + unit.toNanos(time);
+    long deadline = System.nanoTime() + Math.max(0, unit.toNanos(time));
     ThreadLock mine = enter();
     boolean local = false;
     boolean locked = false;
@@ -219,6 +219,20 @@ final class RegistryLock implements Lock {
   @Override
   public Condition newCondition() {
     throw new UnsupportedOperationException("a shared lock has no conditions");
+  }
+
+  /** Two objects for one key of one registry are the same lock: either unlocks the other. */
+  @Override
+  @SuppressWarnings("ReferenceEquality") // The map identifies the registry, whatever it contains.
+  public boolean equals(@Nullable Object other) {
+    return other instanceof RegistryLock that
+        && used == that.used
+        && lock.name().equals(that.lock.name());
+  }
+
+  @Override
+  public int hashCode() {
+    return lock.name().hashCode();
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.replistore.api.coordination.LossReason;
 import io.replistore.api.coordination.SessionRecipes;
 import io.replistore.api.error.StoreException;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -56,6 +57,7 @@ public final class ReplistoreLeaderInitiator
 
   private final SessionRecipes recipes;
   private final Candidate candidate;
+  private final Context context = new CurrentContext();
   private LeaderEventPublisher events = new DefaultLeaderEventPublisher();
   private volatile @Nullable Listener listener;
 
@@ -126,6 +128,39 @@ public final class ReplistoreLeaderInitiator
   @Override
   public boolean isRunning() {
     return listener != null;
+  }
+
+  /**
+   * A context that follows this instance through all its leaderships, so it can be kept. While the
+   * instance does not lead, also before the start and after the stop, {@code isLeader} is false and
+   * {@code yield} does nothing.
+   *
+   * @since 0.8.0
+   */
+  public Context getContext() {
+    return context;
+  }
+
+  /** Synchronized, because the candidate can be granted before {@link #start} has returned. */
+  private synchronized Optional<LeadershipContext> latestLeadership() {
+    return Optional.ofNullable(listener).flatMap(Listener::latestLeadership);
+  }
+
+  private final class CurrentContext implements Context {
+    @Override
+    public boolean isLeader() {
+      return latestLeadership().filter(Context::isLeader).isPresent();
+    }
+
+    @Override
+    public void yield() {
+      latestLeadership().ifPresent(Context::yield);
+    }
+
+    @Override
+    public String getRole() {
+      return candidate.getRole();
+    }
   }
 
   /** A leadership as Spring Integration sees it. */
@@ -213,6 +248,10 @@ public final class ReplistoreLeaderInitiator
       String role = candidate.getRole();
       events.publishOnFailedToAcquire(
           ReplistoreLeaderInitiator.this, new RejectedContext(role), role);
+    }
+
+    synchronized Optional<LeadershipContext> latestLeadership() {
+      return Optional.ofNullable(thread).map(LeaderThread::context);
     }
 
     CompletableFuture<Void> leave() {

@@ -57,7 +57,8 @@ public final class ReplistoreLockRegistry implements LockRegistry {
   }
 
   /**
-   * The lock for {@code key}, identified across instances by the key's string form.
+   * The lock for {@code key}, identified across instances by the key's string form. The locks that
+   * this registry returns for one key are equal.
    *
    * @throws io.replistore.api.error.InvalidArgumentException if that string is empty
    */

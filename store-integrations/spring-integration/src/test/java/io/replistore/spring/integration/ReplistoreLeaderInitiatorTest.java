@@ -47,6 +47,35 @@ class ReplistoreLeaderInitiatorTest {
   }
 
   @Test
+  void getContext_followsTheInstanceThroughItsLeaderships() {
+    try (ReplicatedStore store = InMemoryStore.create()) {
+      ReplistoreLeaderInitiator a =
+          new ReplistoreLeaderInitiator(store.coordination(), new DefaultCandidate("a", "billing"));
+      Context context = a.getContext();
+      context.yield();
+      assertThat(context.isLeader()).isFalse();
+      assertThat(context.getRole()).isEqualTo("billing");
+
+      a.start();
+      await().until(context::isLeader);
+      ReplistoreLeaderInitiator b = start(store.coordination().openSession(), "b", event -> {});
+      await()
+          .until(
+              () -> {
+                context.yield(); // until b has joined, a is elected again
+                return b.getContext().isLeader();
+              });
+      assertThat(context.isLeader()).isFalse();
+
+      b.stop();
+      assertThat(b.getContext().isLeader()).isFalse();
+      await().until(context::isLeader);
+      a.stop();
+      assertThat(context.isLeader()).isFalse();
+    }
+  }
+
+  @Test
   void stop_listenerIsSlow_returnsAfterItWasNotified() {
     try (ReplicatedStore store = InMemoryStore.create()) {
       List<Object> events = new CopyOnWriteArrayList<>();

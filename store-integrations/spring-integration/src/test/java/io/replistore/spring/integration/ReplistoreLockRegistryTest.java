@@ -33,8 +33,10 @@ import java.util.concurrent.locks.Lock;
 import org.assertj.core.api.ThrowingConsumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ReplistoreLockRegistryTest {
   /** Each call has its own thread, however few CPUs there are. */
@@ -213,5 +215,22 @@ class ReplistoreLockRegistryTest {
     return new ReplistoreLockRegistry(
             Proxies.of(SessionRecipes.class, store.coordination(), (method, args) -> lock))
         .obtain("a");
+  }
+
+  @Test
+  void obtain_sameKey_returnsEqualLocks() {
+    assertThat(here.obtain("a"))
+        .isEqualTo(here.obtain(new StringBuilder("a")))
+        .hasSameHashCodeAs(here.obtain("a"))
+        .isNotEqualTo(here.obtain("b"))
+        .isNotEqualTo(there.obtain("a"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {0, -1, Long.MIN_VALUE + 1, Long.MIN_VALUE})
+  @Timeout(20)
+  void tryLock_timeNotPositive_doesNotWait(long time) throws InterruptedException {
+    assertThat(here.obtain("a").tryLock(time, TimeUnit.NANOSECONDS)).isTrue();
+    assertThat(there.obtain("a").tryLock(time, TimeUnit.NANOSECONDS)).isFalse();
   }
 }
