@@ -17,6 +17,7 @@ import java.util.Deque;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -65,8 +66,27 @@ public final class RaftService implements AutoCloseable {
    *     day
    */
   public static RaftService open(Path file, Map<?, ?>... overrides) {
+    return open(file, builder -> {}, overrides);
+  }
+
+  /**
+   * The same as {@link #open(Path, Map...)}, with options that have no property.
+   *
+   * <pre>{@code
+   * RaftService.open(file, builder -> builder.limits(limits), System.getenv())
+   * }</pre>
+   *
+   * @param customizer is called after the properties have been applied, so its options win. For
+   *     example, its limits replace {@code replistore.quota}
+   * @since 0.8.0
+   */
+  public static RaftService open(
+      Path file, Consumer<RaftStoreConfig.Builder> customizer, Map<?, ?>... overrides) {
+    Objects.requireNonNull(customizer, "customizer");
     Settings settings = SettingsReader.readService(Objects.requireNonNull(file, "file"), overrides);
-    RaftStoreConfig config = RaftStoreConfig.builder().apply(settings).build();
+    RaftStoreConfig.Builder builder = RaftStoreConfig.builder().apply(settings);
+    customizer.accept(builder);
+    RaftStoreConfig config = builder.build();
     if (settings.hasAny("backup.every")) {
       settings.required("backup.directory", Path.class, "backup.every");
     }
@@ -82,7 +102,7 @@ public final class RaftService implements AutoCloseable {
   }
 
   private void start(RaftStoreConfig config, Settings settings, Optional<ServiceGateway> wanted) {
-    Optional<OpenGateway> gateway = wanted.map(one -> one.open(store));
+    Optional<OpenGateway> gateway = wanted.map(one -> one.open(store, config.tls().isPresent()));
     gateway.ifPresent(this::closeFirst);
     Optional<Path> backups = settings.get("backup.directory", Path.class);
     backups.ifPresent(folder -> scheduleBackups(folder, settings));
@@ -124,6 +144,11 @@ public final class RaftService implements AutoCloseable {
    * Makes {@link #close} close {@code part} while the store still works, so that a job or a worker
    * can finish its current run. Parts are closed in reverse order.
    *
+   * <p>Jobs, queue workers and leader workers that were added next to each other stop taking work
+   * and drain together, so they take as long as the slowest one. Any other part between two of them
+   * keeps their order. If a handler or a listener of the store closes the service, all parts are
+   * closed in turn.
+   *
    * @throws StoreClosedException if the service is closed
    */
   public void closeFirst(AutoCloseable part) {
@@ -141,23 +166,10 @@ public final class RaftService implements AutoCloseable {
     synchronized (parts) {
       isClosed = true;
       try {
-        while (!parts.isEmpty()) {
-          closeOrLog(parts.pop());
-        }
+        ServiceParts.close(parts);
       } finally {
         store.close();
       }
-    }
-  }
-
-  private static void closeOrLog(AutoCloseable part) {
-    try {
-      part.close();
-    } catch (Exception e) {
-      if (e instanceof InterruptedException) {
-        Thread.currentThread().interrupt();
-      }
-      log.warn("cannot close a part of the service", e);
     }
   }
 }

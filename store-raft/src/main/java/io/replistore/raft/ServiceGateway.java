@@ -37,7 +37,8 @@ final class ServiceGateway {
     try {
       constructor =
           Class.forName(CLASS)
-              .getConstructor(ReplicatedStore.class, Map.class, Optional.class, Optional.class);
+              .getConstructor(
+                  ReplicatedStore.class, Map.class, Optional.class, Optional.class, boolean.class);
     } catch (ReflectiveOperationException e) {
       throw new InvalidConfigException(
           SECTION + "*",
@@ -97,9 +98,10 @@ final class ServiceGateway {
             .formatted(PASSWORD_BYTES_MAX, found));
   }
 
-  OpenGateway open(ReplicatedStore store) {
+  OpenGateway open(ReplicatedStore store, boolean peersUseTls) {
     try {
-      return (OpenGateway) constructor.newInstance(store, settings.values(), tls, rootPassword);
+      return (OpenGateway)
+          constructor.newInstance(store, settings.values(), tls, rootPassword, peersUseTls);
     } catch (ReflectiveOperationException e) {
       if (e.getCause() instanceof InvalidConfigException invalid) {
         throw settings.translate(invalid, SECTION);

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.StoreLimits;
 import io.replistore.api.cluster.Alarm;
 import io.replistore.api.error.InvalidConfigException;
+import io.replistore.api.error.RequestException;
 import io.replistore.core.LoopbackPorts;
 import io.replistore.core.NeedsSockets;
 import java.io.IOException;
@@ -61,6 +63,21 @@ class RaftServiceTest {
         .hasMessageContaining(message)
         .hasMessageNotContaining("hunter2");
     assertThat(root.resolve("data")).doesNotExist();
+  }
+
+  @Test
+  void open_customizer_setsOptionsAfterTheProperties() throws IOException {
+    StoreLimits limits = StoreLimits.builder().valueBytesMax(4).build();
+
+    try (RaftService service =
+        RaftService.open(
+            file("data", ""),
+            builder -> builder.limits(limits).clusterName("customized"),
+            Map.of("REPLISTORE_CLUSTER", "overridden"))) {
+      assertThat(service.store().cluster().name()).isEqualTo("customized");
+      assertThatThrownBy(() -> service.store().kv().put("key", "too long"))
+          .isInstanceOf(RequestException.class);
+    }
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.replistore.core.BackupFolder;
 import io.replistore.core.LoopbackPorts;
+import io.replistore.raft.RaftService;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -30,7 +32,7 @@ class PlainServiceTest {
   private static final Path PAGE = Path.of("../../docs/operations/production.md");
 
   @TempDir Path folder;
-  private final List<Integer> ports = LoopbackPorts.free(9);
+  private final List<Integer> ports = LoopbackPorts.free(12);
   private final Map<Integer, Thread> services = new HashMap<>();
 
   @AfterEach
@@ -89,6 +91,60 @@ class PlainServiceTest {
     }
 
     eventually(() -> assertHasDataAndUsers(password));
+  }
+
+  @Test
+  void fourthInstance_joinsWithTheSameFile_andIsRemovedAgain() throws Exception {
+    run("openssl req");
+    run("openssl rand");
+    String password = Files.readString(folder.resolve("root.password")).strip();
+    Files.createDirectory(folder.resolve("backups"));
+    for (int member = 0; member < 3; member++) {
+      start(member, "first");
+    }
+    eventually(() -> assertThat(members(password)).contains("https://" + address(0)));
+    Map<String, String> environment = new HashMap<>();
+    Pattern.compile("(REPLISTORE_\\w+)=(\\S+)")
+        .matcher(withPeerPorts(block("REPLISTORE_MEMBER=node-d")))
+        .results()
+        .forEach(variable -> environment.put(variable.group(1), variable.group(2)));
+    environment.put("REPLISTORE_DATA_DIRECTORY", folder.resolve("fourth").toString());
+    environment.put("REPLISTORE_GATEWAY_LISTEN", address(10));
+    environment.put("REPLISTORE_GATEWAY_LISTEN_FOR_METRICS", address(11));
+
+    String id;
+    try (RaftService fourth =
+        RaftService.open(folder.resolve("0/orders.properties"), environment)) {
+      assertThat(fourth.store().cluster().members())
+          .filteredOn(member -> !member.voter())
+          .extracting(member -> member.id().name() + " " + member.address())
+          .containsExactly("node-d " + address(9));
+      eventually(() -> assertThat(fourth.store().kv().get("/live/node-a").utf8()).isEqualTo("up"));
+      eventually(() -> assertThat(members(password)).contains("node-d"));
+      id =
+          members(password)
+              .replaceAll("(?s).*\"ID\":\\s*\"(\\d+)\",\\s*\"name\":\\s*\"node-d\".*", "$1");
+    }
+
+    eventually(
+        () -> {
+          post(0, "cluster/member/remove", login(0, "root", password), "{'ID':'" + id + "'}");
+          assertThat(members(password))
+              .contains("node-a", "node-b", "node-c")
+              .doesNotContain("node-d");
+        });
+  }
+
+  private String members(String password) throws IOException {
+    return post(0, "cluster/member/list", login(0, "root", password), "{}");
+  }
+
+  /** For the addresses of the fourth instance, and then of the initial members. */
+  private String withPeerPorts(String command) {
+    for (int index : new int[] {9, 0, 1, 2}) {
+      command = command.replaceFirst("127.0.0.1:7400\\b", address(index));
+    }
+    return command;
   }
 
   private void assertHasDataAndUsers(String password) throws IOException {

@@ -42,7 +42,7 @@ class GatewayConfiguration {
     written.requireExpanded(SECTION);
     ReplistoreProperties.Gateway properties = written.bound().gateway();
     try {
-      return EtcdGateway.open(store, config(properties, replistoreFactory.bundles()));
+      return EtcdGateway.open(store, config(written.bound(), replistoreFactory.bundles()));
     } catch (InvalidConfigException e) {
       throw written.translate(e, SECTION);
     } catch (AddressInUseException e) {
@@ -51,9 +51,13 @@ class GatewayConfiguration {
     }
   }
 
-  private static GatewayConfig config(ReplistoreProperties.Gateway properties, TlsBundles bundles) {
+  static GatewayConfig config(ReplistoreProperties all, TlsBundles bundles) {
+    ReplistoreProperties.Gateway properties = all.gateway();
     GatewayConfig.Builder config =
         GatewayConfig.builder().listen(properties.listen()).clientUrls(properties.clientUrls());
+    if (all.tls().certificate() != null || all.tls().bundle() != null) {
+      config.peersUseTls();
+    }
     if (properties.consoleConfigChanges()) {
       config.consoleConfigChanges();
     }

@@ -7,6 +7,8 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.core.NeedsSockets;
 import io.replistore.gateway.EtcdGateway;
 import io.replistore.spring.internal.properties.PropertyReader;
+import io.replistore.spring.internal.properties.ReplistoreProperties;
+import io.replistore.spring.internal.store.TlsBundles;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
@@ -15,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -67,6 +70,17 @@ class GatewayPropertiesTest {
           assertThat(context.getBean(ReplicatedStore.class).kv().get("a").utf8()).isEqualTo("1");
           assertThat(connect(gateway, "/console/").getResponseCode()).isEqualTo(404);
         });
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', false", "members, true"})
+  void peerUrls_showWhetherTheMembersUseTls(String bundle, boolean usesTls) {
+    ReplistoreProperties properties =
+        PropertyReader.read(new MockEnvironment().withProperty("replistore.tls.bundle", bundle))
+            .bound();
+
+    assertThat(GatewayConfiguration.config(properties, new TlsBundles(() -> null)).peersUseTls())
+        .isEqualTo(usesTls);
   }
 
   @ParameterizedTest

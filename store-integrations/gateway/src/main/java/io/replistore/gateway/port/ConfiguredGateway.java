@@ -38,12 +38,16 @@ public final class ConfiguredGateway implements OpenGateway {
       ReplicatedStore store,
       Map<String, Object> values,
       Optional<Supplier<SSLContext>> tls,
-      Optional<String> rootPassword) {
+      Optional<String> rootPassword,
+      boolean peersUseTls) {
     this.rootPassword = rootPassword;
     GatewayConfig.Builder builder = GatewayConfig.builder();
     values.forEach((name, value) -> set(builder, name, value));
     // Without client certificates, TLS would let anyone in.
     tls.ifPresent(contexts -> builder.tls(new GatewayTls(contexts, true)));
+    if (peersUseTls) {
+      builder.peersUseTls();
+    }
     config = builder.build();
     try {
       server = GatewayServer.open(store, config, rootPassword.isPresent());

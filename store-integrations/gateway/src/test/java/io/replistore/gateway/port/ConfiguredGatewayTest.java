@@ -51,7 +51,7 @@ class ConfiguredGatewayTest {
   private ConfiguredGateway open(ReplicatedStore store, Optional<String> password) {
     address = "127.0.0.1:" + LoopbackPorts.free();
     return new ConfiguredGateway(
-        store, Map.of("replistore.gateway.listen", address), Optional.empty(), password);
+        store, Map.of("replistore.gateway.listen", address), Optional.empty(), password, false);
   }
 
   private int readiness() throws IOException {
