@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.util.ClassUtils;
 
 /** Finds the key that supplies each property, among the several that may spell its name. */
 final class KeyMatches {
@@ -52,6 +53,20 @@ final class KeyMatches {
     /** Whether a declaration shows that the application gets the stored value. */
     boolean isReceived() {
       return declaration != null && !declaration.origin().ignoresInvalid();
+    }
+
+    /** The declared type, boxed; {@code Object} if there is no declaration. */
+    Class<?> type() {
+      return declaration == null
+          ? Object.class
+          : ClassUtils.resolvePrimitiveIfNecessary(declaration.type().toClass());
+    }
+
+    /** The state of a value that the application has. Whitespace only matters in text. */
+    State receivedState() {
+      return entry != null && entry.isTrimmed() && type().isAssignableFrom(String.class)
+          ? State.TRIMMED
+          : State.IN_EFFECT;
     }
 
     ConfigSetting setting(State state, Optional<String> otherwise, Optional<String> effective) {

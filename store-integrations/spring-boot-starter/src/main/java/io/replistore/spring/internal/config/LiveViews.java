@@ -108,7 +108,7 @@ public final class LiveViews {
     ConfigReader<T> reader =
         values ->
             ListGaps.closing(
-                new StoredProperties(prefix, values, ROOT + "."),
+                with.binding().properties(prefix, values, ROOT + "."),
                 stored -> bind.apply(stored, values));
     ConfigView<T> view =
         open(
@@ -193,7 +193,8 @@ public final class LiveViews {
                   properties.config().failFast(),
                   properties.mode() == ReplistoreProperties.Mode.CLIENT,
                   properties.config().options());
-      known = new Tools(beans, new PropertyBinding(beans), startup);
+      boolean keepsWhitespace = properties != null && properties.config().keepsWhitespace();
+      known = new Tools(beans, new PropertyBinding(beans, keepsWhitespace), startup);
       tools = known;
     }
     return known;

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.ApplicationArguments;
@@ -87,8 +88,8 @@ final class ObservedStart implements ApplicationListener<ApplicationEvent> {
     }
   }
 
-  private static Map<String, Object> properties(ConfigValues values) {
-    return new StoredProperties("", values, "").asMap();
+  private Map<String, Object> properties(ConfigValues values) {
+    return reader.properties(values).asMap();
   }
 
   private Set<String> differencesFrom(Map<String, Object> before) {
@@ -198,9 +199,18 @@ final class ObservedStart implements ApplicationListener<ApplicationEvent> {
     }
   }
 
+  private Set<String> changedBooleans() {
+    return changed.isEmpty()
+        ? Set.of()
+        : changed.stream()
+            .filter(reader.listing(reader.properties(versions.startingValues())).isBoolean())
+            .collect(Collectors.toSet());
+  }
+
   private void onFailed(Throwable failure) {
     FallbackSearch next =
-        search.after(Suspects.of(failure, changed, reader.inputs(starting), receivers));
+        search.after(
+            Suspects.of(failure, changed, reader.inputs(starting), changedBooleans(), receivers));
     boolean isSaved = failed.save(next, starting);
     if (!changed.isEmpty()) {
       log.error(

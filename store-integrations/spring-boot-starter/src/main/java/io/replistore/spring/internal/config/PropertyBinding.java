@@ -1,6 +1,7 @@
 package io.replistore.spring.internal.config;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.replistore.api.config.ConfigValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -56,6 +57,7 @@ final class PropertyBinding {
   private final ConfigurableApplicationContext context;
   private final List<ConversionService> conversions;
   private final Decryption decryption;
+  private final boolean keepsWhitespace;
   private final List<ConfigurationPropertiesBindHandlerAdvisor> advisors;
   private final List<Validator> sharedValidators = new ArrayList<>();
 
@@ -63,8 +65,9 @@ final class PropertyBinding {
   @GuardedBy("this")
   private @Nullable Validator beanValidator;
 
-  PropertyBinding(ConfigurableApplicationContext context) {
+  PropertyBinding(ConfigurableApplicationContext context, boolean keepsWhitespace) {
     this.context = context;
+    this.keepsWhitespace = keepsWhitespace;
     this.decryption = new Decryption(context);
     this.conversions = conversions(context.getBeanFactory());
     this.advisors =
@@ -95,6 +98,13 @@ final class PropertyBinding {
             ApplicationConversionService.getSharedInstance())
         .filter(Objects::nonNull)
         .toList();
+  }
+
+  /**
+   * Converts the {@code values} under a prefix; {@code root} is prepended to each property name.
+   */
+  StoredProperties properties(String prefix, ConfigValues values, String root) {
+    return new StoredProperties(prefix, values, root, keepsWhitespace);
   }
 
   PropertySource<?> decrypted(MapPropertySource stored) {

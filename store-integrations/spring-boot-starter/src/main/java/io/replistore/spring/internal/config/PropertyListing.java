@@ -4,9 +4,11 @@ import io.replistore.api.admin.ConfigSetting;
 import io.replistore.spring.internal.config.KeyMatches.Match;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.springframework.beans.factory.config.SingletonBeanRegistry;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.core.env.MutablePropertySources;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -66,6 +68,19 @@ final class PropertyListing {
             one -> one.state() == ConfigSetting.State.READ_EARLY && one.effectiveValue().isEmpty())
         .map(ConfigSetting::name)
         .collect(Collectors.toSet());
+  }
+
+  /** Tests whether a property is declared as a boolean, or has the value true or false. */
+  Predicate<String> isBoolean() {
+    StoredInputs inputs = new StoredInputs(stored.asMap(), environment.get());
+    Set<ConfigurationPropertyName> declared =
+        matches(inputs).stream()
+            .filter(match -> match.type() == Boolean.class)
+            .map(match -> StoredInputs.relaxed(match.property()))
+            .collect(Collectors.toSet());
+    return name ->
+        declared.contains(StoredInputs.relaxed(name))
+            || inputs.value(name).orElse("").strip().matches("(?i)true|false");
   }
 
   private List<Match> matches(StoredInputs inputs) {

@@ -205,8 +205,11 @@ final class StorePropertiesReader implements RequiredConfigReader<Map<String, Ob
     // Without valid values, the application runs on its other sources.
     StoredProperties none = new StoredProperties(prefix);
     none.report(values, entry -> false, Set::of, () -> listing(none).settings(use.apply(Map.of())));
-    return ListGaps.closing(
-        new StoredProperties(prefix, values, ""), stored -> check(stored, values));
+    return ListGaps.closing(properties(values), stored -> check(stored, values));
+  }
+
+  StoredProperties properties(ConfigValues values) {
+    return binding.properties(prefix, values, "");
   }
 
   private Map<String, Object> check(StoredProperties stored, ConfigValues values) {
@@ -244,7 +247,7 @@ final class StorePropertiesReader implements RequiredConfigReader<Map<String, Ob
     return stored.asMap();
   }
 
-  private PropertyListing listing(StoredProperties stored) {
+  PropertyListing listing(StoredProperties stored) {
     return new PropertyListing(application, stored, () -> sourcesWith(stored.asMap()));
   }
 

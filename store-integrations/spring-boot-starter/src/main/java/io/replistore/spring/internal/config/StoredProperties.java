@@ -59,9 +59,18 @@ final class StoredProperties {
   private final Set<String> files = new HashSet<>();
 
   /** A stored value; {@code name} is its key without the prefix. */
-  record Entry(String name, String property, Bytes value) {
+  record Entry(String name, String property, Bytes value, boolean keepsWhitespace) {
+    /** What the application receives. */
     String text() {
-      return StringUtils.trimLeadingCharacter(value.utf8(), '\uFEFF').strip();
+      return keepsWhitespace ? wholeText() : wholeText().strip();
+    }
+
+    boolean isTrimmed() {
+      return !text().equals(wholeText());
+    }
+
+    private String wholeText() {
+      return StringUtils.trimLeadingCharacter(value.utf8(), '\uFEFF');
     }
   }
 
@@ -71,11 +80,17 @@ final class StoredProperties {
   }
 
   /** Converts {@code values}; {@code root} is prepended to each property name. */
-  StoredProperties(String prefix, ConfigValues values, String root) {
+  StoredProperties(String prefix, ConfigValues values, String root, boolean keepsWhitespace) {
     this(
         prefix,
         values.names().stream()
-            .map(name -> new Entry(name, root + dotted(name), values.find(name).orElseThrow()))
+            .map(
+                name ->
+                    new Entry(
+                        name,
+                        root + dotted(name),
+                        values.find(name).orElseThrow(),
+                        keepsWhitespace))
             .toList(),
         root);
   }
@@ -86,7 +101,7 @@ final class StoredProperties {
     this.entries = entries;
     for (Entry entry : entries) {
       String value = entry.text();
-      if ((value.lines().count() > 1 || FILE_NAME.matcher(entry.name()).find())
+      if ((value.strip().lines().count() > 1 || FILE_NAME.matcher(entry.name()).find())
           && FILE_LINE.matcher(value).find()) {
         files.add(entry.property());
       }
@@ -107,7 +122,7 @@ final class StoredProperties {
     List<Entry> renamed = new ArrayList<>();
     for (Entry entry : entries) {
       String property = newNames.getOrDefault(entry.property(), entry.property());
-      renamed.add(new Entry(entry.name(), property, entry.value()));
+      renamed.add(new Entry(entry.name(), property, entry.value(), entry.keepsWhitespace()));
     }
     return new StoredProperties(prefix, renamed, root);
   }

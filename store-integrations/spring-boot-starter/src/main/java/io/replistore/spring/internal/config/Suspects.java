@@ -22,7 +22,8 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
  * its wording.
  *
  * @param named those that the error names, or whose value it quotes
- * @param received those that the failed bean receives
+ * @param received those that the failed bean receives; booleans only if a cause is an {@link
+ *     IllegalArgumentException}
  * @param isOutage whether the type of a cause means that something else was unavailable
  */
 record Suspects(List<String> named, List<String> received, boolean isOutage) {
@@ -60,13 +61,24 @@ record Suspects(List<String> named, List<String> received, boolean isOutage) {
   /**
    * @param changed the properties that differ from the last successful start, the latest first
    * @param stored the values that the store has for them
+   * @param switches those of them that are boolean
    */
   static Suspects of(
-      Throwable failure, List<String> changed, StoredInputs stored, Receivers receivers) {
+      Throwable failure,
+      List<String> changed,
+      StoredInputs stored,
+      Set<String> switches,
+      Receivers receivers) {
     List<Throwable> causes =
         Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(CAUSES_MAX).toList();
+    // A boolean cannot be mistyped, and its old value may undo an operator's kill switch.
+    boolean maySuspectSwitches =
+        causes.stream().anyMatch(IllegalArgumentException.class::isInstance);
     List<String> received =
-        changed.stream().filter(receivers.ofFailedBeans(causes, stored)).toList();
+        changed.stream()
+            .filter(receivers.ofFailedBeans(causes, stored))
+            .filter(name -> maySuspectSwitches || !switches.contains(name))
+            .toList();
     if (causes.stream().anyMatch(Suspects::meansOutage)) {
       return new Suspects(List.of(), received, true);
     }
