@@ -26,8 +26,8 @@ public interface ConfigReader<T> {
   /**
    * Creates the configuration from {@code values}.
    *
-   * @throws RuntimeException if the values are not valid; an {@link Error}, such as a failed
-   *     assertion, is treated the same way
+   * @throws RuntimeException if the values are not valid; an undeclared checked exception or an
+   *     {@link Error}, such as a failed assertion, is treated the same way
    */
   T read(ConfigValues values);
 }

@@ -3,6 +3,8 @@ package io.replistore.api.config;
 import io.replistore.api.Bytes;
 import io.replistore.api.codec.Codec;
 import io.replistore.api.error.InvalidArgumentException;
+import io.replistore.api.internal.ApplicationFailures;
+import io.replistore.api.internal.ExceptionVariants;
 import io.replistore.api.internal.TypedText;
 import java.time.Duration;
 import java.util.Optional;
@@ -17,7 +19,8 @@ import java.util.function.Function;
  * #duration} are stored as text in UTF-8, so that any tool can read and write them. If a value
  * cannot be converted to the type that is asked for, these methods throw {@link
  * InvalidArgumentException} with its name; if the reader lets that exception through, the
- * configuration is invalid.
+ * configuration is invalid. The message masks the value, which may be a secret; {@link
+ * InvalidArgumentException#actual} returns it.
  *
  * <p>Numbers, flags and durations are read in any letter case, and without the white space around
  * them. Text and the input of a codec are never changed.
@@ -37,8 +40,8 @@ public interface ConfigValues {
     }
     try {
       return codec.decode(found.get());
-    } catch (RuntimeException e) {
-      throw new InvalidArgumentException(name, found.get().toString(), "cannot be decoded");
+    } catch (Throwable e) {
+      throw invalid(name, found.get(), "cannot be decoded", e);
     }
   }
 
@@ -55,16 +58,23 @@ public interface ConfigValues {
     }
     try {
       return TypedText.parse(Codec.utf8().decode(found.get()), parser);
-    } catch (RuntimeException e) {
-      throw new InvalidArgumentException(name, found.get().toString(), "cannot be read");
+    } catch (Throwable e) {
+      throw invalid(name, found.get(), "cannot be read", e);
     }
+  }
+
+  /** Omits the cause, because a parser's exception quotes the value. */
+  private static InvalidArgumentException invalid(
+      String name, Bytes value, String requirement, Throwable cause) {
+    ApplicationFailures.caught(cause);
+    return ExceptionVariants.withMaskedValue(name, value.toString(), requirement);
   }
 
   private <V> V parseAs(String form, String name, Function<String, V> parser, V otherwise) {
     try {
       return parse(name, parser, otherwise);
     } catch (InvalidArgumentException e) {
-      throw new InvalidArgumentException(name, e.actual(), "cannot be read as " + form);
+      throw ExceptionVariants.withMaskedValue(name, e.actual(), "cannot be read as " + form);
     }
   }
 

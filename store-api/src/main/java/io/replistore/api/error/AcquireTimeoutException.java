@@ -51,6 +51,17 @@ public final class AcquireTimeoutException extends UnavailableException {
    */
   public AcquireTimeoutException(
       Duration timeout, String name, LeaseId holder, String instance, FencingToken token) {
+    this(timeout, name, holder, instance, token, /* isOwnSession= */ false);
+  }
+
+  /** {@code ExceptionVariants} also calls this constructor. */
+  private AcquireTimeoutException(
+      Duration timeout,
+      String name,
+      LeaseId holder,
+      String instance,
+      FencingToken token,
+      boolean isOwnSession) {
     this(
         timeout,
         name,
@@ -61,6 +72,9 @@ public final class AcquireTimeoutException extends UnavailableException {
             + holder
             + " and token "
             + token
+            + (isOwnSession
+                ? "; that is the caller's own session, and holds are not reentrant, so check whether the caller waits for itself"
+                : "")
             + "; retry, raise the timeout, or free a stuck holder with Admin.release");
   }
 

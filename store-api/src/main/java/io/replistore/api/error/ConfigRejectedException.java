@@ -1,8 +1,8 @@
 package io.replistore.api.error;
 
 /**
- * The result of a change is not a valid configuration; the cause is what the reader threw (an
- * {@link Error} is the cause of the cause). The change was not made.
+ * The result of a change is not a valid configuration; the cause is what the reader threw, in the
+ * form of {@link io.replistore.api.config.ConfigRejection#cause}. The change was not made.
  */
 public final class ConfigRejectedException extends RequestException {
   private static final long serialVersionUID = 1L;

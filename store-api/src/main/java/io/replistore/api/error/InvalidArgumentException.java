@@ -31,6 +31,7 @@ public final class InvalidArgumentException extends RequestException {
         name, actual.toString(), MessageText.duration(actual), requirement);
   }
 
+  /** {@code ExceptionVariants} also calls this constructor. */
   private InvalidArgumentException(String name, String actual, String shown, String requirement) {
     super(MessageText.line(name + " " + requirement + ": " + shown, MESSAGE_CHARS_MAX));
     this.name = name;

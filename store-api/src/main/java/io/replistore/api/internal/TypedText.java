@@ -77,12 +77,14 @@ public final class TypedText {
     V value;
     try {
       value = parser.apply(text);
-    } catch (RuntimeException e) {
+    } catch (Throwable e) {
+      ApplicationFailures.caught(e);
       return parse(shorter, parser);
     }
     try {
       return value instanceof Boolean ? parse(shorter, parser) : value;
-    } catch (RuntimeException e) {
+    } catch (Throwable e) {
+      ApplicationFailures.caught(e);
       return value; // The parser requires the white space.
     }
   }

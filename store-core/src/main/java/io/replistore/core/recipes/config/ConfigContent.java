@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -59,21 +60,27 @@ record ConfigContent(NavigableMap<Bytes, Bytes> values, Predicate<Bytes> isLease
   }
 
   /**
-   * The result of {@code reader}. An {@link Error}, such as a failed assertion, also rejects the
-   * content.
+   * The result of {@code reader}. An undeclared checked exception or an {@link Error}, such as a
+   * failed assertion, also rejects the content.
    *
-   * @throws RuntimeException if it is not valid
+   * @throws RuntimeException if it is not valid, with these values {@linkplain MaskedFailure
+   *     masked}
    */
   <T> T readBy(ConfigReader<T> reader) {
-    return read(this, reader);
+    return read(this, reader, () -> this);
   }
 
-  /** Like {@link #readBy}, for any values. */
-  static <T> T read(ConfigValues values, ConfigReader<T> reader) {
+  /** Like {@link #readBy}, for {@code values} that record the lookups in {@code content}. */
+  static <T> T read(ConfigValues values, ConfigReader<T> reader, Supplier<ConfigContent> content) {
     try {
       return Objects.requireNonNull(reader.read(values), "the reader returned null");
-    } catch (Error e) {
-      throw new IllegalStateException(e.toString(), e);
+    } catch (RuntimeException e) {
+      throw MaskedFailure.of(e, content.get());
+    } catch (Throwable e) {
+      if (e instanceof InterruptedException) {
+        Thread.currentThread().interrupt();
+      }
+      throw MaskedFailure.of(new IllegalStateException(e.toString(), e), content.get());
     }
   }
 

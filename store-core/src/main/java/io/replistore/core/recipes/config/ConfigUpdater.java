@@ -56,7 +56,7 @@ record ConfigUpdater<T>(
       }
       ReadSet used = new ReadSet(limits.txnOpsMax());
       used.addAll(edit.used);
-      T value = checked(used.recording(stored.content(), new TreeMap<>(edit.edits)));
+      T value = checked(stored.content(), edit, used);
       // The view's listener may lag, and would then merge this change with the previous one.
       recorder.ifPresent(one -> one.observe(stored));
       Optional<Revision> made =
@@ -82,9 +82,10 @@ record ConfigUpdater<T>(
     return "the configuration under " + prefix;
   }
 
-  private T checked(ConfigValues values) {
+  private T checked(ConfigContent stored, Edits edit, ReadSet used) {
+    ConfigValues values = used.recording(stored, new TreeMap<>(edit.edits));
     try {
-      return ConfigContent.read(values, reader);
+      return ConfigContent.read(values, reader, () -> stored.with(edit.edits));
     } catch (RuntimeException e) {
       throw new ConfigRejectedException(subject(prefix), e);
     }

@@ -25,18 +25,23 @@ public final class RejectionText {
     if (cause instanceof InvalidArgumentException invalid) {
       return of(invalid.name() + " " + invalid.requirement());
     }
-    String reason = StoreException.describe(cause);
+    return of(mask(StoreException.describe(cause), values));
+  }
+
+  /** {@code text} with a mask in place of each of the {@code values}. */
+  static String mask(String text, ConfigContent values) {
     List<String> quoted =
         values.values().values().stream()
             .map(value -> value.utf8().strip())
             .filter(value -> value.length() >= MASKED_LENGTH_MIN)
-            .filter(reason::contains)
+            .filter(text::contains)
             .sorted(Comparator.comparingInt(String::length).reversed())
             .toList();
+    String masked = text;
     for (String value : quoted) {
-      reason = reason.replace(value, MessageText.MASK);
+      masked = masked.replace(value, MessageText.MASK);
     }
-    return of(reason);
+    return masked;
   }
 
   /** {@code text} on one line of bounded length, with control characters escaped. */

@@ -152,7 +152,8 @@ public final class StoreConfig<T> implements ConfigView<T> {
     long number = before.number() + 1;
     TrackedValues values = new TrackedValues(content);
     try {
-      ConfigVersion<T> version = new ConfigVersion<>(ConfigContent.read(values, reader), revision);
+      ConfigVersion<T> version =
+          new ConfigVersion<>(ConfigContent.read(values, reader, () -> content), revision);
       return new ConfigState<>(
           number,
           stored,
@@ -335,7 +336,8 @@ public final class StoreConfig<T> implements ConfigView<T> {
       String reason =
           "a view rejects these values; nothing was changed: " + RejectionText.of(e, content);
       throw new ConfigRejectedException(
-          ConfigUpdater.subject(prefix), new IllegalArgumentException(reason, e));
+          ConfigUpdater.subject(prefix),
+          new IllegalArgumentException(reason, MaskedFailure.ofAnyClass(e, content)));
     }
   }
 

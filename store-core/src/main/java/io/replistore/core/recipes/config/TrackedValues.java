@@ -6,6 +6,7 @@ import io.replistore.api.admin.ConfigSetting.State;
 import io.replistore.api.codec.Codec;
 import io.replistore.api.config.ConfigValues;
 import io.replistore.api.error.InvalidArgumentException;
+import io.replistore.api.internal.ApplicationFailures;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -69,7 +70,8 @@ public final class TrackedValues implements ConfigValues {
     Optional<Bytes> defaultValue() {
       try {
         return Optional.ofNullable(otherwise).map(encoder);
-      } catch (RuntimeException e) {
+      } catch (Throwable e) {
+        ApplicationFailures.caught(e);
         return Optional.empty(); // A codec need not be able to encode the default.
       }
     }

@@ -4,6 +4,7 @@ import io.replistore.api.KeyValue;
 import io.replistore.api.coordination.FencingToken;
 import io.replistore.api.error.AcquireTimeoutException;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.api.internal.ExceptionVariants;
 import io.replistore.api.kv.RangeOptions;
 import io.replistore.api.kv.RangeResult;
 import io.replistore.core.recipes.request.BlockingWaits;
@@ -86,7 +87,10 @@ final class Acquirer {
     String instance =
         acquisition.predecessors() instanceof Predecessors.Permits ? "" : holder.valueUtf8();
     FencingToken token = new FencingToken(holder.createRevision().value());
-    return new AcquireTimeoutException(deadline.timeout(), what, holder.lease(), instance, token);
+    return holder.lease().equals(acquisition.session().lease())
+        ? ExceptionVariants.heldByOwnSession(
+            deadline.timeout(), what, holder.lease(), instance, token)
+        : new AcquireTimeoutException(deadline.timeout(), what, holder.lease(), instance, token);
   }
 
   /** A client sends this read, so it needs a timeout although it is serializable. */
