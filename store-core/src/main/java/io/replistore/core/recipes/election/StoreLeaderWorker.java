@@ -18,7 +18,9 @@ import io.replistore.core.recipes.session.RecipeContext;
 import io.replistore.core.threads.DaemonPool;
 import io.replistore.core.threads.Tasks;
 import io.replistore.core.time.Backoff;
+import io.replistore.core.time.Deadline;
 import io.replistore.core.time.Ticker;
+import io.replistore.core.util.DaemonThreadFactory;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -169,23 +171,27 @@ final class StoreLeaderWorker implements LeaderWorker {
     if (thread.isInside()) {
       return; // The term withdraws when the handler returns.
     }
-    if (isRunning && !awaitReturn(last)) {
-      log.warn(
-          "a leader's handler has not returned, and may overlap with the next leader election={}",
-          MessageText.quoted(election.name()));
+    // In real time, because the store's clock may be manual or closed.
+    handOver(last, isRunning, Deadline.inRealTime(handOverTimeout));
+  }
+
+  private void handOver(Term last, boolean isRunning, Deadline deadline) {
+    try {
+      if (isRunning && !last.over.await(deadline.leftNanos(), TimeUnit.NANOSECONDS)) {
+        log.warn(
+            "a leader's handler has not returned, and may overlap with the next leader election={}",
+            MessageText.quoted(election.name()));
+      }
+    } catch (InterruptedException e) {
+      // The interrupt ends the caller's wait, but not the handler's time to return.
+      DaemonThreadFactory.named("replistore-hand-over-" + MessageText.line(election.name()))
+          .newThread(() -> handOver(last, isRunning, deadline))
+          .start();
+      Thread.currentThread().interrupt();
+      return;
     }
     last.withdraw();
     thread.shutdown();
-  }
-
-  /** In real time, because the store's clock may be manual or closed. */
-  private boolean awaitReturn(Term term) {
-    try {
-      return term.over.await(handOverTimeout.toNanos(), TimeUnit.NANOSECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return false;
-    }
   }
 
   /** One candidacy, with at most one call of the handler. */
