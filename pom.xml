@@ -89,6 +89,7 @@
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
     <archunit.version>1.5.0</archunit.version>
+    <guava-testlib.version>33.8.0-jre</guava-testlib.version>
     <jackson.version>2.22.4</jackson.version>
     <jetcd.version>0.8.7</jetcd.version>
     <lincheck.version>3.7</lincheck.version>

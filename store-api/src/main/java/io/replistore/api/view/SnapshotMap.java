@@ -2,8 +2,10 @@ package io.replistore.api.view;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyValue;
+import java.util.AbstractCollection;
 import java.util.AbstractMap;
 import java.util.AbstractSet;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.Map;
@@ -12,6 +14,8 @@ import java.util.NavigableSet;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.Set;
+import java.util.Spliterator;
+import java.util.Spliterators;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -261,6 +265,36 @@ final class SnapshotMap<K, V> extends AbstractMap<K, V> implements NavigableMap<
       @Override
       public int size() {
         return SnapshotMap.this.size();
+      }
+
+      @Override
+      public Spliterator<Map.Entry<K, V>> spliterator() {
+        return Spliterators.spliterator(this, Spliterator.ORDERED | Spliterator.DISTINCT);
+      }
+    };
+  }
+
+  @Override
+  public Collection<V> values() {
+    return new AbstractCollection<>() {
+      @Override
+      public Iterator<V> iterator() {
+        return mapped(entry -> mapping.entry(entry).getValue());
+      }
+
+      @Override
+      public int size() {
+        return SnapshotMap.this.size();
+      }
+
+      @Override
+      public boolean isEmpty() {
+        return SnapshotMap.this.isEmpty();
+      }
+
+      @Override
+      public Spliterator<V> spliterator() {
+        return Spliterators.spliterator(this, Spliterator.ORDERED);
       }
     };
   }

@@ -18,6 +18,7 @@ import io.replistore.core.recipes.request.ListWatch;
 import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.core.util.Futures;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -243,6 +244,7 @@ public final class RangeView implements LiveView {
 
   @Override
   public Subscription addListener(ViewListener listener) {
+    Objects.requireNonNull(listener, "listener");
     ViewNotifier turn =
         new ViewNotifier(listener, () -> contents, context.listeners(), listeners::remove);
     listeners.add(turn);
