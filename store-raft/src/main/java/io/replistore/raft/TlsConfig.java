@@ -1,6 +1,7 @@
 package io.replistore.raft;
 
 import io.replistore.api.error.InvalidConfigException;
+import io.replistore.api.internal.ApplicationFailures;
 import io.replistore.core.tls.KeyStoreFiles;
 import io.replistore.core.tls.PemFiles;
 import io.replistore.core.tls.WatchedFiles;
@@ -161,7 +162,11 @@ public final class TlsConfig {
    *     fall back on
    */
   public SSLContext sslContext() {
-    return Objects.requireNonNull(contexts.get(), "context");
+    try {
+      return Objects.requireNonNull(contexts.get(), "context");
+    } catch (Throwable e) {
+      throw ApplicationFailures.unchecked(e);
+    }
   }
 
   /**

@@ -33,7 +33,8 @@ public interface Codec<T> {
    * Decodes {@code bytes}.
    *
    * @throws RuntimeException if {@link #encode} does not produce such bytes. The call of the store
-   *     that needed the value reports this as {@link io.replistore.api.error.UndecodableException}
+   *     that needed the value reports this as {@link io.replistore.api.error.UndecodableException},
+   *     and an undeclared checked exception too
    */
   T decode(Bytes bytes);
 

@@ -1,5 +1,6 @@
 package io.replistore.core.backup;
 
+import io.replistore.api.internal.ApplicationFailures;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -45,9 +46,11 @@ public final class ThrottledOutput extends FilterOutputStream {
   public void write(byte[] bytes, int offset, int length) throws IOException {
     try {
       out.write(bytes, offset, length);
-    } catch (RuntimeException e) {
-      // Object store clients throw their own unchecked exceptions.
-      throw new IOException(e);
+    } catch (IOException e) {
+      throw e;
+    } catch (Throwable e) {
+      // Object store clients throw their own exceptions.
+      throw new IOException(ApplicationFailures.caught(e));
     }
     throttle(length);
   }

@@ -132,7 +132,7 @@ public final class TimedTarget implements BackupTarget {
         if (!result.complete(value) && value instanceof InputStream abandoned) {
           abandoned.close();
         }
-      } catch (Exception | Error e) {
+      } catch (Throwable e) {
         result.completeExceptionally(e);
       }
     }

@@ -6,7 +6,6 @@ import io.replistore.core.threads.Tasks;
 import io.replistore.core.value.Outcome;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -34,13 +33,16 @@ public final class Callbacks implements Executor {
     return new Callbacks(threads, WAITING_MAX);
   }
 
-  /** Uses the application's {@code threads}, falling back to {@code own} if they reject a task. */
+  /**
+   * Uses the application's {@code threads}, falling back to {@code own} if they fail to take a
+   * task.
+   */
   public static Callbacks ofApplication(Executor threads, Executor own) {
     return ofApplication(
         task -> {
           try {
             threads.execute(task);
-          } catch (RejectedExecutionException | OutOfMemoryError e) {
+          } catch (Throwable e) { // whatever the reason, because the request has its result
             own.execute(task);
           }
         });

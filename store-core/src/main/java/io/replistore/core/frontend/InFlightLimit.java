@@ -36,7 +36,7 @@ public final class InFlightLimit {
     CompletableFuture<T> response;
     try {
       response = request.get();
-    } catch (RuntimeException | Error e) {
+    } catch (Throwable e) {
       inside.decrementAndGet();
       throw e;
     }

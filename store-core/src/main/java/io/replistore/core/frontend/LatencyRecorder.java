@@ -51,7 +51,7 @@ public final class LatencyRecorder implements TimingListener, RequestTimings {
       T response = request.get();
       measurement.end(null);
       return response;
-    } catch (RuntimeException e) {
+    } catch (Throwable e) {
       measurement.end(e);
       throw e;
     }
@@ -67,7 +67,7 @@ public final class LatencyRecorder implements TimingListener, RequestTimings {
     CompletableFuture<T> response;
     try {
       response = request.get();
-    } catch (RuntimeException e) {
+    } catch (Throwable e) {
       measurement.end(e);
       throw e;
     }

@@ -18,7 +18,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -129,7 +128,7 @@ public final class CertificateMonitor implements AutoCloseable {
           inspected = context;
         }
         isUnreadable = false;
-      } catch (SSLException | RuntimeException | Error e) { // the supplier is the application's
+      } catch (Throwable e) { // the supplier is the application's
         if (!isUnreadable) {
           log.warn(
               "cannot check when the TLS certificates expire member={} use={} reason={}",

@@ -44,7 +44,7 @@ final class CertificateCheck extends X509ExtendedTrustManager {
   private boolean isAccepted(X509Certificate shown) throws CertificateException {
     try {
       return accepted.test(shown);
-    } catch (RuntimeException e) {
+    } catch (Throwable e) {
       throw new CertificateException("the application's certificate check threw an exception", e);
     }
   }

@@ -3,6 +3,7 @@ package io.replistore.core.tls;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.ApplicationFailures;
 import io.replistore.api.internal.KeyText;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -10,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
-import java.security.GeneralSecurityException;
 import java.security.Security;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
@@ -88,13 +88,13 @@ public final class WatchedFiles implements Supplier<SSLContext> {
         return read;
       }
       return last;
-    } catch (IOException | GeneralSecurityException | RuntimeException e) {
-      return onUnusable(last, e);
+    } catch (Throwable e) { // The password comes from the application.
+      return onUnusable(last, ApplicationFailures.caught(e));
     }
   }
 
   @GuardedBy("this")
-  private SSLContext onUnusable(@Nullable SSLContext last, Exception cause) {
+  private SSLContext onUnusable(@Nullable SSLContext last, Throwable cause) {
     if (last == null
         && cause instanceof FileSystemException e
         && KeyText.isIn(String.valueOf(e.getFile()))) {

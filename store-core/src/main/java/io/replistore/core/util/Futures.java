@@ -13,7 +13,10 @@ public final class Futures {
   public static <T> CompletableFuture<T> of(Supplier<CompletableFuture<T>> call) {
     try {
       return call.get();
-    } catch (RuntimeException e) {
+    } catch (Exception e) { // The call may run the application's code, which need not declare it.
+      if (e instanceof InterruptedException) {
+        Thread.currentThread().interrupt();
+      }
       return CompletableFuture.failedFuture(e);
     }
   }

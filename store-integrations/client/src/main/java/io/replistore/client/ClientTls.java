@@ -2,6 +2,7 @@ package io.replistore.client;
 
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.ApplicationFailures;
 import io.replistore.core.tls.PemFiles;
 import io.replistore.core.tls.WatchedFiles;
 import java.nio.file.Path;
@@ -46,7 +47,15 @@ public final class ClientTls {
    * Uses the application's contexts. {@code contexts} is called for each connection, and may block.
    */
   public static ClientTls contexts(Supplier<SSLContext> contexts) {
-    return new ClientTls(Objects.requireNonNull(contexts, "contexts"));
+    Objects.requireNonNull(contexts, "contexts");
+    return new ClientTls(
+        () -> {
+          try {
+            return contexts.get();
+          } catch (Throwable e) {
+            throw ApplicationFailures.unchecked(e);
+          }
+        });
   }
 
   /** Trusts the JVM's default CAs. */

@@ -3,6 +3,7 @@ package io.replistore.core.backup.format;
 import io.replistore.api.error.InvalidBackupException;
 import io.replistore.api.error.InvalidBackupException.Problem;
 import io.replistore.api.error.StorageException;
+import io.replistore.api.internal.ApplicationFailures;
 import java.io.BufferedInputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -22,7 +23,7 @@ public final class BackupInput extends FilterInputStream {
 
   private static final int ETCDCTL_BLOCK_BYTES = 512;
 
-  /** Wraps the application's stream and converts its unchecked exceptions to IOException. */
+  /** Wraps the application's stream and converts its other exceptions to IOException. */
   private static final class Source extends FilterInputStream {
     Source(InputStream in) {
       super(in);
@@ -32,9 +33,11 @@ public final class BackupInput extends FilterInputStream {
     public int read(byte[] bytes, int offset, int length) throws IOException {
       try {
         return super.read(bytes, offset, length);
-      } catch (RuntimeException e) {
-        // Object store clients throw their own unchecked exceptions.
-        throw new IOException(e);
+      } catch (IOException e) {
+        throw e;
+      } catch (Throwable e) {
+        // Object store clients throw their own exceptions.
+        throw new IOException(ApplicationFailures.caught(e));
       }
     }
   }
@@ -51,8 +54,10 @@ public final class BackupInput extends FilterInputStream {
   static BackupInput open(BackupSource source) {
     try {
       return new BackupInput(source.name(), source.open());
-    } catch (IOException | RuntimeException e) {
+    } catch (IOException e) {
       throw failure(source.name(), e);
+    } catch (Throwable e) {
+      throw failure(source.name(), ApplicationFailures.unchecked(e));
     }
   }
 

@@ -193,7 +193,7 @@ final class Candidate implements Candidacy, RecipeLoop.Recipe {
   private void notifyElected(QueueLeadership won) {
     try {
       listener.onElected(won);
-    } catch (RuntimeException | Error e) {
+    } catch (Throwable e) {
       listenerStatus.onBlocked(FailureStreak.ofElectedListener(e));
       throw e;
     }

@@ -7,6 +7,7 @@ import io.replistore.api.codec.Codec;
 import io.replistore.api.error.EmptyKeyException;
 import io.replistore.api.error.UndecodableException;
 import io.replistore.api.error.UndecodableException.Part;
+import io.replistore.api.internal.ApplicationFailures;
 import io.replistore.api.keyspace.Entry;
 import io.replistore.api.keyspace.KeyQuery;
 import java.util.Optional;
@@ -30,16 +31,16 @@ record EntryCodec<K, V>(Bytes prefix, Codec<K> keys, Codec<V> values) {
   K decodeKey(Bytes whole) {
     try {
       return keys.decode(whole.slice(prefix.length(), whole.length()));
-    } catch (RuntimeException e) {
-      throw new UndecodableException(whole, Part.KEY, e);
+    } catch (Throwable e) {
+      throw new UndecodableException(whole, Part.KEY, ApplicationFailures.caught(e));
     }
   }
 
   V decodeValue(Bytes whole, Bytes value) {
     try {
       return values.decode(value);
-    } catch (RuntimeException e) {
-      throw new UndecodableException(whole, Part.VALUE, e);
+    } catch (Throwable e) {
+      throw new UndecodableException(whole, Part.VALUE, ApplicationFailures.caught(e));
     }
   }
 

@@ -89,7 +89,7 @@ final class Ownership implements HeldPartition {
       isAssigned = true;
       try {
         listener.onAssigned(this);
-      } catch (RuntimeException | Error e) {
+      } catch (Throwable e) {
         isAssigned = false;
         rejection = e;
         end(LossReason.CLOSED);

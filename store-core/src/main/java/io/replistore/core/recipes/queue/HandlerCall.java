@@ -156,7 +156,7 @@ final class HandlerCall implements LossListener, NeverBlocks {
               isOutage ->
                   chainOf(cause).stream().anyMatch(isOutage) ? Failure.OUTAGE : Failure.ITEM)
           .orElse(Failure.UNKNOWN);
-    } catch (RuntimeException | Error e) {
+    } catch (Throwable e) {
       log.warn(
           "queue '{}': the worker's option outage threw, so the failure counts as an outage",
           storage.printableName(),

@@ -11,6 +11,7 @@ import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.error.UndecodableException;
 import io.replistore.api.error.UndecodableException.Part;
+import io.replistore.api.internal.ApplicationFailures;
 import io.replistore.api.topic.Message;
 import io.replistore.api.topic.TopicBatch;
 import io.replistore.api.topic.TopicGap;
@@ -279,8 +280,8 @@ final class TopicFeed<T> implements TopicSubscription, ListWatch.Handler {
   private T decode(KeyValue entry) {
     try {
       return codec.decode(entry.value());
-    } catch (RuntimeException e) {
-      throw new UndecodableException(entry.key(), Part.VALUE, e);
+    } catch (Throwable e) {
+      throw new UndecodableException(entry.key(), Part.VALUE, ApplicationFailures.caught(e));
     }
   }
 

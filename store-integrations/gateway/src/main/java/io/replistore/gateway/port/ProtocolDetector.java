@@ -78,7 +78,7 @@ final class ProtocolDetector extends ChannelInboundHandlerAdapter {
                       ? used.optionalHandler()
                       : used.handler(context.channel()))
           .ifPresent(handler -> context.pipeline().addBefore(context.name(), "tls", handler));
-    } catch (RuntimeException e) {
+    } catch (Throwable e) { // The supplier of the certificate is the application's.
       log.warn("rejecting a connection: no server certificate is available", e);
       context.close();
     }

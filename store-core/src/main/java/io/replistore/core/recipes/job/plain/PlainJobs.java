@@ -98,7 +98,7 @@ public final class PlainJobs {
     PlainJob job;
     try {
       job = new PlainJob(instance, name, schedule, handler, options, this::onEnded);
-    } catch (RuntimeException | Error e) {
+    } catch (Throwable e) {
       CompletableFuture<?> unused = release(instance, name);
       throw e;
     }

@@ -2,6 +2,7 @@ package io.replistore.core.recipes.job.plain;
 
 import io.replistore.api.coordination.Schedule;
 import io.replistore.api.error.InvalidArgumentException;
+import io.replistore.api.internal.ApplicationFailures;
 import io.replistore.core.recipes.job.Times;
 import io.replistore.core.recipes.job.schedule.Ticks;
 import java.time.Instant;
@@ -37,9 +38,9 @@ record ScheduleTicks(Schedule schedule, Consumer<Throwable> onFailure) implement
   public @Nullable Instant after(Instant time) {
     try {
       return schedule.next(time).orElse(null);
-    } catch (RuntimeException | Error e) {
+    } catch (Throwable e) {
       onFailure.accept(e);
-      throw e;
+      throw ApplicationFailures.unchecked(e);
     }
   }
 

@@ -84,7 +84,7 @@ record CloudRefresh(ConfigurableApplicationContext context) {
     try {
       step.run();
       return true;
-    } catch (RuntimeException e) {
+    } catch (Exception e) { // A bean may throw a checked exception without declaring it.
       Throwable root = NestedExceptionUtils.getMostSpecificCause(e);
       Exception withoutValues = new Exception(root.getClass().getName());
       withoutValues.setStackTrace(root.getStackTrace());

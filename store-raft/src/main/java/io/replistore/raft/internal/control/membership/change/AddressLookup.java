@@ -4,7 +4,6 @@ import io.replistore.core.threads.Tasks;
 import io.replistore.raft.Discovery;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.wire.AddressForm;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -56,7 +55,7 @@ public final class AddressLookup {
       List<String> found = discovery.find().stream().limit(ADDRESSES_MAX).toList();
       context.members().addresses().onDiscovered(found.stream().filter(this::isUsable).toList());
       loop.execute(() -> onEnd(null));
-    } catch (IOException | RuntimeException | Error e) {
+    } catch (Throwable e) {
       // An application's error must not stop the member.
       loop.execute(() -> onEnd(e));
     }
