@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -63,24 +62,23 @@ record ConfigContent(NavigableMap<Bytes, Bytes> values, Predicate<Bytes> isLease
    * The result of {@code reader}. An undeclared checked exception or an {@link Error}, such as a
    * failed assertion, also rejects the content.
    *
-   * @throws RuntimeException if it is not valid, with these values {@linkplain MaskedFailure
-   *     masked}
+   * @throws RuntimeException if it is not valid
    */
   <T> T readBy(ConfigReader<T> reader) {
-    return read(this, reader, () -> this);
+    return read(this, reader);
   }
 
-  /** Like {@link #readBy}, for {@code values} that record the lookups in {@code content}. */
-  static <T> T read(ConfigValues values, ConfigReader<T> reader, Supplier<ConfigContent> content) {
+  /** Like {@link #readBy}, for any values. */
+  static <T> T read(ConfigValues values, ConfigReader<T> reader) {
     try {
       return Objects.requireNonNull(reader.read(values), "the reader returned null");
     } catch (RuntimeException e) {
-      throw MaskedFailure.of(e, content.get());
+      throw e;
     } catch (Throwable e) {
       if (e instanceof InterruptedException) {
         Thread.currentThread().interrupt();
       }
-      throw MaskedFailure.of(new IllegalStateException(e.toString(), e), content.get());
+      throw new IllegalStateException(e.toString(), e);
     }
   }
 

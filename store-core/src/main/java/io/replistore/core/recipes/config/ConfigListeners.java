@@ -86,7 +86,7 @@ final class ConfigListeners<T> {
       now.current()
           .filter(version -> version.value() != old) // equal ones are the same object
           .ifPresent(version -> call(() -> listener.onChanged(version)));
-      now.rejected()
+      now.masked()
           .filter(rejection -> !before.rejected().equals(now.rejected()))
           .ifPresent(rejection -> call(() -> listener.onRejected(rejection)));
     }

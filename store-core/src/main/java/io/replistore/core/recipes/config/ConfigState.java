@@ -13,6 +13,7 @@ import java.util.Set;
  * @param stored the newest content that was accepted or rejected
  * @param valid the last valid configuration
  * @param rejected why the newest content is invalid; empty if it is valid
+ * @param masked {@code rejected} without the values, for the application, which logs it
  * @param tracked what the reader has asked for in the newest content, up to a failure
  */
 record ConfigState<T>(
@@ -20,10 +21,16 @@ record ConfigState<T>(
     StoredValues stored,
     Optional<ValidContent<T>> valid,
     Optional<ConfigRejection> rejected,
+    Optional<ConfigRejection> masked,
     Optional<TrackedValues> tracked) {
   static <T> ConfigState<T> nothing() {
     return new ConfigState<>(
-        0, StoredValues.NONE, Optional.empty(), Optional.empty(), Optional.empty());
+        0,
+        StoredValues.NONE,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   Revision revision() {
@@ -46,7 +53,7 @@ record ConfigState<T>(
 
   /** This state, but with the configuration object of {@code before} if the two are equal. */
   ConfigState<T> reusing(ConfigState<T> before) {
-    return new ConfigState<>(number, stored, valid.map(before::reuse), rejected, tracked);
+    return new ConfigState<>(number, stored, valid.map(before::reuse), rejected, masked, tracked);
   }
 
   private ValidContent<T> reuse(ValidContent<T> next) {

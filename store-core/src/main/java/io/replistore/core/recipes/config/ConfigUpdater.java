@@ -85,9 +85,10 @@ record ConfigUpdater<T>(
   private T checked(ConfigContent stored, Edits edit, ReadSet used) {
     ConfigValues values = used.recording(stored, new TreeMap<>(edit.edits));
     try {
-      return ConfigContent.read(values, reader, () -> stored.with(edit.edits));
+      return ConfigContent.read(values, reader);
     } catch (RuntimeException e) {
-      throw new ConfigRejectedException(subject(prefix), e);
+      throw new ConfigRejectedException(
+          subject(prefix), MaskedFailure.of(e, stored.with(edit.edits)));
     }
   }
 

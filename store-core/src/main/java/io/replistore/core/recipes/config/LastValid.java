@@ -167,8 +167,7 @@ record LastValid<T>(KeyValueStore kv, Cluster cluster, HistoryKeys keys, ConfigR
   private Optional<ValidContent<T>> read(ConfigContent content, Revision revision) {
     try {
       TrackedValues values = new TrackedValues(content);
-      ConfigVersion<T> version =
-          new ConfigVersion<>(ConfigContent.read(values, reader, () -> content), revision);
+      ConfigVersion<T> version = new ConfigVersion<>(ConfigContent.read(values, reader), revision);
       return Optional.of(new ValidContent<>(version, content, values.finished()));
     } catch (RuntimeException e) {
       return Optional.empty(); // Older invalid content need not be reported.

@@ -64,7 +64,11 @@ public final class RejectedConfigs {
   public Map<Bytes, ConfigRejection> byPrefix() {
     SortedMap<Bytes, ConfigRejection> rejections = new TreeMap<>();
     open.keySet()
-        .forEach(view -> view.rejected().ifPresent(why -> rejections.put(view.prefix(), why)));
+        .forEach(
+            view ->
+                view.rejections().stream()
+                    .findFirst()
+                    .ifPresent(why -> rejections.put(view.prefix(), why)));
     return Collections.unmodifiableMap(rejections);
   }
 }

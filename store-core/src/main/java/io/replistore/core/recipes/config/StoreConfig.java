@@ -19,6 +19,7 @@ import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.LimitExceededException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.api.internal.InvalidChange;
 import io.replistore.api.kv.RangeResult;
 import io.replistore.api.view.LiveView;
 import io.replistore.api.view.ViewListener;
@@ -152,12 +153,12 @@ public final class StoreConfig<T> implements ConfigView<T> {
     long number = before.number() + 1;
     TrackedValues values = new TrackedValues(content);
     try {
-      ConfigVersion<T> version =
-          new ConfigVersion<>(ConfigContent.read(values, reader, () -> content), revision);
+      ConfigVersion<T> version = new ConfigVersion<>(ConfigContent.read(values, reader), revision);
       return new ConfigState<>(
           number,
           stored,
           Optional.of(new ValidContent<>(version, content, values.finished())),
+          Optional.empty(),
           Optional.empty(),
           Optional.of(values));
     } catch (RuntimeException e) {
@@ -169,6 +170,7 @@ public final class StoreConfig<T> implements ConfigView<T> {
               ? before.valid()
               : lastValid.before(stored, before, wasLive),
           Optional.of(new ConfigRejection(revision, e)),
+          Optional.of(new ConfigRejection(revision, MaskedFailure.of(e, content))),
           Optional.of(values));
     }
   }
@@ -337,7 +339,8 @@ public final class StoreConfig<T> implements ConfigView<T> {
           "a view rejects these values; nothing was changed: " + RejectionText.of(e, content);
       throw new ConfigRejectedException(
           ConfigUpdater.subject(prefix),
-          new IllegalArgumentException(reason, MaskedFailure.ofAnyClass(e, content)));
+          new InvalidChange(
+              reason, MaskedFailure.ofAnyClass(e, content), StoreException.describe(e)));
     }
   }
 
@@ -389,9 +392,12 @@ public final class StoreConfig<T> implements ConfigView<T> {
     use = new Use<>(version, isBehind, rejection);
   }
 
-  /** As {@link #rejected}, but a rejection by the reader does not hide that of the application. */
+  /** The reader's rejection, unmasked for operators, and then that of the application. */
   List<ConfigRejection> rejections() {
-    return Stream.of(rejected(), rejectionOfUse()).flatMap(Optional::stream).distinct().toList();
+    return Stream.of(Optional.ofNullable(tooLarge).or(known::rejected), rejectionOfUse())
+        .flatMap(Optional::stream)
+        .distinct()
+        .toList();
   }
 
   private Optional<ConfigRejection> rejectionOfUse() {
@@ -445,7 +451,7 @@ public final class StoreConfig<T> implements ConfigView<T> {
   }
 
   private UnavailableException unavailable(ConfigState<?> state) {
-    RuntimeException cause = state.rejected().orElseThrow().cause();
+    RuntimeException cause = state.masked().orElseThrow().cause();
     return new UnavailableException(
         "the configuration under "
             + prefix
@@ -456,7 +462,7 @@ public final class StoreConfig<T> implements ConfigView<T> {
 
   @Override
   public Optional<ConfigRejection> rejected() {
-    return Optional.ofNullable(tooLarge).or(known::rejected).or(this::rejectionOfUse);
+    return Optional.ofNullable(tooLarge).or(known::masked).or(this::rejectionOfUse);
   }
 
   @Override

@@ -15,6 +15,7 @@ import io.replistore.api.error.RequestException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.internal.AdminOutcome;
 import io.replistore.api.internal.AdminOutcome.ConfigWriter;
+import io.replistore.api.internal.InvalidChange;
 import io.replistore.api.internal.SettingText;
 import io.replistore.gateway.console.AdminJson;
 import io.replistore.gateway.console.ApplicationOverview;
@@ -253,11 +254,9 @@ public final class AdminPages {
           "the application rejects this version; nothing was changed; reveal values and retry to see why");
     }
     if (failure instanceof ConfigRejectedException
-        && failure.getCause() instanceof IllegalArgumentException masked
-        && masked.getCause() instanceof RuntimeException ofReader) {
+        && failure.getCause() instanceof InvalidChange invalid) {
       return Status.INVALID_ARGUMENT.withDescription(
-          "the application rejects this version; nothing was changed: "
-              + StoreException.describe(ofReader));
+          "the application rejects this version; nothing was changed: " + invalid.revealed());
     }
     if (failure instanceof GuardFailedException) {
       return Status.ABORTED.withDescription(failure.getMessage());
