@@ -147,7 +147,8 @@ public final class RaftService implements AutoCloseable {
    * <p>Jobs, queue workers and leader workers that were added next to each other stop taking work
    * and drain together, so they take as long as the slowest one. Any other part between two of them
    * keeps their order. If a handler or a listener of the store closes the service, all parts are
-   * closed in turn.
+   * closed in turn. An interrupt cuts the drain of jobs and queue workers short, but not the
+   * hand-over of a leader worker.
    *
    * @throws StoreClosedException if the service is closed
    */
@@ -166,7 +167,7 @@ public final class RaftService implements AutoCloseable {
     synchronized (parts) {
       isClosed = true;
       try {
-        ServiceParts.close(parts);
+        new ServiceParts().close(parts);
       } finally {
         store.close();
       }

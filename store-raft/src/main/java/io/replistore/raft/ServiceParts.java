@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,10 +18,23 @@ import org.slf4j.LoggerFactory;
 final class ServiceParts {
   private static final Logger log = LoggerFactory.getLogger(RaftService.class);
 
-  private ServiceParts() {}
+  private final ThreadFactory factory;
+  private final AtomicReference<@Nullable Error> firstError = new AtomicReference<>();
 
-  /** Removes and closes all parts in order. Adjacent jobs and workers drain together. */
-  static void close(Deque<AutoCloseable> parts) {
+  ServiceParts() {
+    this(DaemonThreadFactory.numbered("replistore-drain-"));
+  }
+
+  ServiceParts(ThreadFactory factory) {
+    this.factory = factory;
+  }
+
+  /**
+   * Removes and closes all parts in order. Adjacent jobs and workers drain together.
+   *
+   * @throws Error the first one that a part has thrown, after all parts are closed
+   */
+  void close(Deque<AutoCloseable> parts) {
     // A worker does not wait for the handler that closes it, and recognizes that handler by its
     // thread.
     boolean mayBeHandler = Thread.currentThread() instanceof DaemonThread;
@@ -30,10 +44,14 @@ final class ServiceParts {
         work.add(parts.pop());
       }
       if (work.isEmpty()) {
-        closeOrLog(parts.pop());
+        closePart(parts.pop());
       } else {
         drainTogether(work);
       }
+    }
+    Error error = firstError.get();
+    if (error != null) {
+      throw error;
     }
   }
 
@@ -43,12 +61,31 @@ final class ServiceParts {
         || part instanceof ScheduledJob;
   }
 
-  /** Passes an interrupt on, because that cuts a drain short. */
-  private static void drainTogether(List<AutoCloseable> work) {
-    ThreadFactory factory = DaemonThreadFactory.numbered("replistore-drain-");
-    List<Thread> threads =
-        work.stream().map(part -> factory.newThread(() -> closeOrLog(part))).toList();
-    threads.forEach(Thread::start);
+  /**
+   * An interrupt cuts a drain short. A leader worker must wait for its handler, because the store
+   * closes next, which releases the leadership. The hand-over timeout bounds that wait.
+   */
+  private static boolean mayInterrupt(AutoCloseable part) {
+    return !(part instanceof LeaderWorker);
+  }
+
+  private void drainTogether(List<AutoCloseable> work) {
+    List<Thread> threads = new ArrayList<>();
+    List<Thread> interruptible = new ArrayList<>();
+    List<AutoCloseable> withoutThread = new ArrayList<>();
+    for (AutoCloseable part : work) {
+      try {
+        Thread thread = factory.newThread(() -> closePart(part));
+        thread.start();
+        threads.add(thread);
+        if (mayInterrupt(part)) {
+          interruptible.add(thread);
+        }
+      } catch (OutOfMemoryError e) { // also at the limit of threads
+        withoutThread.add(part);
+      }
+    }
+    withoutThread.forEach(this::closePart);
     boolean isInterrupted = false;
     for (Thread thread : threads) {
       while (thread.isAlive()) {
@@ -56,7 +93,7 @@ final class ServiceParts {
           thread.join();
         } catch (InterruptedException e) {
           isInterrupted = true;
-          threads.forEach(Thread::interrupt);
+          interruptible.forEach(Thread::interrupt);
         }
       }
     }
@@ -65,14 +102,19 @@ final class ServiceParts {
     }
   }
 
-  private static void closeOrLog(AutoCloseable part) {
+  private void closePart(AutoCloseable part) {
+    boolean isInterrupted = !mayInterrupt(part) && Thread.interrupted();
     try {
       part.close();
-    } catch (Exception e) {
-      if (e instanceof InterruptedException) {
-        Thread.currentThread().interrupt();
+    } catch (Exception | Error e) {
+      isInterrupted |= e instanceof InterruptedException;
+      boolean isThrownLater = e instanceof Error error && firstError.compareAndSet(null, error);
+      if (!isThrownLater) {
+        log.warn("cannot close a part of the service", e);
       }
-      log.warn("cannot close a part of the service", e);
+    }
+    if (isInterrupted) {
+      Thread.currentThread().interrupt();
     }
   }
 }

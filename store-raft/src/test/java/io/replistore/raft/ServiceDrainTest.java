@@ -1,6 +1,7 @@
 package io.replistore.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.coordination.Coordination;
@@ -14,11 +15,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -100,6 +103,65 @@ class ServiceDrainTest {
     service.close();
 
     assertThat(Thread.interrupted()).isTrue();
+  }
+
+  @Test
+  void interruptedCaller_stillWaitsForALeaderWorker() {
+    CountDownLatch cutShort = new CountDownLatch(2);
+    service.closeFirst(
+        (QueueWorker)
+            () -> {
+              assertThatThrownBy(new CountDownLatch(1)::await)
+                  .isInstanceOf(InterruptedException.class);
+              cutShort.countDown();
+            });
+    service.closeFirst((LeaderWorker) () -> meet(cutShort));
+    service.closeFirst(() -> Thread.currentThread().interrupt());
+
+    service.close();
+
+    assertThat(Thread.interrupted()).isTrue();
+    assertThat(events).containsExactly("together");
+  }
+
+  @Test
+  void errorOfAPart_isThrownAfterAllPartsAreClosed() {
+    Error first = new AssertionError("first");
+    service.closeFirst(() -> events.add("database"));
+    service.closeFirst(
+        () -> {
+          throw new AssertionError("second");
+        });
+    service.closeFirst(
+        (QueueWorker)
+            () -> {
+              throw first;
+            });
+
+    assertThatThrownBy(service::close).isSameAs(first);
+    assertThat(events).containsExactly("database");
+  }
+
+  @Test
+  void threadCannotStart_theCallerClosesThePart() {
+    ThreadFactory exhausted =
+        work ->
+            new Thread(work) {
+              @Override
+              public synchronized void start() {
+                throw new OutOfMemoryError("unable to create native thread");
+              }
+            };
+    List<AutoCloseable> parts =
+        List.of(
+            (LeaderWorker) () -> events.add("leader " + Thread.currentThread().isInterrupted()),
+            (QueueWorker) () -> events.add("queue " + Thread.currentThread().isInterrupted()));
+
+    Thread.currentThread().interrupt();
+    new ServiceParts(exhausted).close(new ArrayDeque<>(parts));
+
+    assertThat(Thread.interrupted()).isTrue();
+    assertThat(events).containsExactly("leader false", "queue true");
   }
 
   @Test

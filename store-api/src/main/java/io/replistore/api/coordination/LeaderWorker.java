@@ -35,7 +35,7 @@ public interface LeaderWorker extends AutoCloseable {
    * releases the leadership anyway. Call this method before closing the store. A call from the
    * handler does not wait. If the calling thread is interrupted, the call returns with the
    * interrupt flag set, and the leadership stays until the handler has returned or the timeout has
-   * expired. Closing twice does nothing.
+   * expired, unless the store closes first. Closing twice does nothing.
    */
   @Override
   void close();
