@@ -46,6 +46,11 @@ class SettingsFileTest {
         PEERS + "\n  " + A + ",\n  " + B,
         PEERS + "\n" + A + ",\n" + B,
         PEERS + "\n" + A + ", " + B,
+        PEERS + "\na=10.0.0.1:7400\nb=10.0.0.2:7400",
+        PEERS + "\na=10.0.0.1:7400\n,b=10.0.0.2:7400",
+        PEERS + "\na=10.0.0.1:9000\n# the second\nb=10.0.0.2:9000",
+        PEERS + "\na=10.0.0.1:9000\n,b=10.0.0.2:9000",
+        PEERS + "\n" + A + "\n" + B + "\nreplistore.address=127.0.0.1:1",
         "replistore.peers:\n- " + A + "\n- " + B,
         "replistore:\n  peers: " + A + "," + B,
         PEERS + A + ",\n  " + B + " # the second",
@@ -68,6 +73,15 @@ class SettingsFileTest {
     assertThat(read(text).peers()).hasSize(1);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"node-a=10.0.0.1:7400", "node-a=10.0.0.1:1"})
+  void unreadJoin_withTheUsualOrTheOwnPort_bootstrapsNoCluster(String item) {
+    assertThatThrownBy(
+            () -> read("replistore.join=\n" + item, Map.of("REPLISTORE_ADDRESS", "127.0.0.1:1")))
+        .isInstanceOf(InvalidConfigException.class)
+        .hasMessageContainingAll("replistore.join", "line 2 of");
+  }
+
   /** With all three names, b and c could bootstrap a second cluster while a restarts. */
   @Test
   void memberInAnUnreadLine_stillDoesNotStart() {
@@ -81,6 +95,8 @@ class SettingsFileTest {
         PEERS + A + ",\ndb.address=127.0.0.1:5432",
         PEERS + A + "\ndb=127.0.0.1:5432",
         PEERS + "\nlisten=127.0.0.1:8080",
+        PEERS + "\nlisten=127.0.0.1:8080\ndb=127.0.0.1:5432",
+        PEERS + "\ndb.primary=db1:5432\ndb.replica=db2:5432",
         PEERS + "\nbrokers=kafka-1:9092,kafka-2:9092",
         "replistore.join=\n\n# the web server\nport:8080",
         "REPLISTORE_PEERS=\n\n# the cache\nREDIS_URL=redis://localhost:6379",

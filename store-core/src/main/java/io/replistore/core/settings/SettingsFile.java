@@ -10,10 +10,13 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** A properties file in one of the encodings that editors write. */
 record SettingsFile(Properties properties, SettingsLines lines) {
@@ -35,7 +38,8 @@ record SettingsFile(Properties properties, SettingsLines lines) {
       Pattern.compile(
           "(?im)^\\h*+export\\h++(?=replistore.never.?bootstraps=[\"']?(?:true|on|yes|1)[\"']?\\h*$)");
 
-  static SettingsFile read(Path file) {
+  /** The {@code overrides} only help to recognize the lines that are not read. */
+  static SettingsFile read(Path file, Map<?, ?>... overrides) {
     try (InputStream in = Files.newInputStream(file)) {
       byte[] bytes = in.readNBytes(BYTES_MAX + 1);
       if (bytes.length > BYTES_MAX) {
@@ -48,7 +52,11 @@ record SettingsFile(Properties properties, SettingsLines lines) {
       if (load(text).keySet().stream().noneMatch(SettingsFile::isNeverBootstraps)) {
         text = NEVER_BOOTSTRAPS.matcher(text).replaceFirst("");
       }
-      SettingsLines lines = new SettingsLines(file.toString(), text);
+      List<String> addresses =
+          Stream.<Map<?, ?>>concat(Stream.of(load(text)), Stream.of(overrides))
+              .flatMap(SettingsReader::ownAddresses)
+              .toList();
+      SettingsLines lines = new SettingsLines(file.toString(), text, addresses);
       return new SettingsFile(withSeparators(text, lines), lines);
     } catch (IOException | IllegalArgumentException e) {
       throw new InvalidConfigException(

@@ -5,6 +5,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -30,10 +32,10 @@ final class SettingsLines {
       Pattern.compile("(?i)\\{?\\h*+\"?replistore\"?\\h*+:\\h*+\\{.*?\\b(peers|join|discover)\\b");
   private static final Pattern ENTRY = Pattern.compile("\"?([\\w.-]++)\"?\\h*+[:=]");
 
-  /** The start of a further item; the group is a member's name. */
+  /** The start of a further item; the groups are a member's name and its port. */
   private static final Pattern ITEM =
       Pattern.compile(
-          "[-,\\h\"]*+(?:([\\w.-]++)(?:=|:\\h++))?(?:\\w++://)?(?:[\\w.-]++|\\[[\\w:.%]++]):\\d++[\"\\h]*+(?:[,#\\\\].*)?");
+          "[-,\\h\"]*+(?:([\\w.-]++)(?:=|:\\h++))?(?:\\w++://)?(?:[\\w.-]++|\\[[\\w:.%]++]):(\\d++)[\"\\h]*+(?:[,#\\\\].*)?");
 
   private static final Pattern EMPTY = Pattern.compile("[^=:]*+[=:]");
 
@@ -41,12 +43,18 @@ final class SettingsLines {
   private static final Pattern LISTED =
       Pattern.compile("-.*|[^=]*,.*|.*,\\h*+(?:[\\\\#].*|[\\w.-]++=.*)?");
 
+  /** The port of all examples in the manual. */
+  private static final String USUAL_PORT = "7400";
+
   private final String file;
+  private final List<String> ownAddresses;
   private final List<String> lines;
   private final Map<String, Integer> numbers = new HashMap<>();
   private final Map<String, String> unread = new LinkedHashMap<>();
 
-  SettingsLines(String file, String text) {
+  /** {@code ownAddresses} are the values of {@code replistore.address} in all sources. */
+  SettingsLines(String file, String text, List<String> ownAddresses) {
+    this.ownAddresses = ownAddresses;
     this.file = file;
     lines = text.lines().toList();
     int section = -1;
@@ -96,11 +104,8 @@ final class SettingsLines {
         skip(swallowed.group(1), last, "remove the backslash at the end of the line before it");
       }
     }
-    int next = last + 1;
-    while (next < lines.size() && isBlankOrComment(lines.get(next).strip())) {
-      next++;
-    }
-    if (next < lines.size() && Options.has(name, Format.LIST) && isFurtherItem(first, last, next)) {
+    int next = after(last);
+    if (Options.has(name, Format.LIST) && isFurtherItem(first, last, next)) {
       skip(name, next, "write the list on one line, or end each line but the last with ,\\");
     }
     return last;
@@ -108,19 +113,43 @@ final class SettingsLines {
 
   /** Needs two signs of three, because db.address=host:port may follow a stray comma. */
   private boolean isFurtherItem(int first, int last, int next) {
-    Matcher item = ITEM.matcher(lines.get(next).strip());
-    if (!item.matches() || OWN.matcher(lines.get(next).strip()).lookingAt()) {
+    MatchResult item = item(next).orElse(null);
+    if (item == null) {
       return false;
     }
+    boolean isPlainName = item.group(1) == null || !item.group(1).contains(".");
     boolean isIndented = indentation(next) > indentation(first);
     if (first == last && EMPTY.matcher(lines.get(first).strip()).matches()) {
       // An empty value means unset, so the application's own address may follow it.
-      return isIndented || LISTED.matcher(lines.get(next).strip()).matches();
+      return isIndented
+          || LISTED.matcher(lines.get(next).strip()).matches()
+          || (isPlainName && isMemberPort(item.group(2), next));
     }
     boolean isOpen =
         lines.get(last).strip().matches(".*[,\\\\=:]") || lines.get(next).strip().startsWith(",");
-    boolean isPlainName = item.group(1) == null || !item.group(1).contains(".");
     return isOpen ? isIndented || isPlainName : isIndented && isPlainName;
+  }
+
+  /** Members mostly share a port, which the application's own addresses do not use. */
+  private boolean isMemberPort(String port, int index) {
+    return port.equals(USUAL_PORT)
+        || ownAddresses.stream().anyMatch(address -> address.endsWith(":" + port))
+        || item(after(index)).filter(following -> following.group(2).equals(port)).isPresent();
+  }
+
+  private Optional<MatchResult> item(int index) {
+    String line = index < lines.size() ? lines.get(index).strip() : "";
+    Matcher item = ITEM.matcher(line);
+    return item.matches() && !OWN.matcher(line).lookingAt() ? Optional.of(item) : Optional.empty();
+  }
+
+  /** The next line that is neither blank nor a comment, or the number of lines. */
+  private int after(int index) {
+    int next = index + 1;
+    while (next < lines.size() && isBlankOrComment(lines.get(next).strip())) {
+      next++;
+    }
+    return next;
   }
 
   private boolean isIn(int section, int index) {

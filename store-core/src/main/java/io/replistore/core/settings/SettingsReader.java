@@ -15,6 +15,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -67,7 +68,7 @@ public final class SettingsReader {
 
   private static Settings read(SettingsReader reader, @Nullable Path file, Map<?, ?>[] sources) {
     if (file != null) {
-      reader.add(SettingsFile.read(file));
+      reader.add(SettingsFile.read(file, sources));
     }
     for (Map<?, ?> source : sources) {
       reader.add(source, false, name -> "");
@@ -166,6 +167,13 @@ public final class SettingsReader {
         ? failure
         : new InvalidConfigException(
             failure.option(), failure.value(), place.strip() + " " + failure.reason());
+  }
+
+  /** The values of {@code replistore.address} in {@code source}, in any spelling. */
+  static Stream<String> ownAddresses(Map<?, ?> source) {
+    return ownEntries(source).entrySet().stream()
+        .filter(entry -> Names.letters(entry.getKey()).equals("replistoreaddress"))
+        .map(entry -> ValueFormats.unquote(entry.getValue()).strip());
   }
 
   private static Map<String, String> ownEntries(Map<?, ?> source) {
