@@ -1,8 +1,11 @@
 package io.replistore.api.error;
 
+import java.util.function.UnaryOperator;
+
 /**
- * The result of a change is not a valid configuration; the cause is what the reader threw, in the
- * form of {@link io.replistore.api.config.ConfigRejection#cause}. The change was not made.
+ * The result of a change is not a valid configuration; the cause is what the reader threw (an
+ * {@link Error} or a checked exception is the cause of the cause), masked like {@link
+ * io.replistore.api.config.ConfigRejection#cause}. The change was not made.
  */
 public final class ConfigRejectedException extends RequestException {
   private static final long serialVersionUID = 1L;
@@ -19,7 +22,12 @@ public final class ConfigRejectedException extends RequestException {
    * @since 0.5.0
    */
   public ConfigRejectedException(String subject, Throwable cause) {
-    super(subject + " is not valid: " + reason(cause), cause);
+    this(subject, cause, UnaryOperator.identity());
+  }
+
+  /** Also called by {@code ExceptionVariants}. */
+  private ConfigRejectedException(String subject, Throwable cause, UnaryOperator<String> mask) {
+    super(subject + " is not valid: " + mask.apply(reason(cause)), cause);
   }
 
   private static String reason(Throwable cause) {

@@ -2,10 +2,12 @@ package io.replistore.api.internal;
 
 import io.replistore.api.coordination.FencingToken;
 import io.replistore.api.error.AcquireTimeoutException;
+import io.replistore.api.error.ConfigRejectedException;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.lease.LeaseId;
 import java.lang.reflect.Constructor;
 import java.time.Duration;
+import java.util.function.UnaryOperator;
 
 /**
  * Creates exceptions with messages that only the store needs. Their constructors are private,
@@ -26,6 +28,20 @@ public final class ExceptionVariants {
               String.class, String.class, String.class, String.class);
       constructor.setAccessible(true);
       return constructor.newInstance(name, actual, MessageText.MASK, requirement);
+    } catch (ReflectiveOperationException e) {
+      throw new LinkageError("the constructor has changed", e);
+    }
+  }
+
+  /** A rejection whose message has that of {@code cause} only after {@code mask} was applied. */
+  public static ConfigRejectedException withMaskedReason(
+      String subject, Throwable cause, UnaryOperator<String> mask) {
+    try {
+      Constructor<ConfigRejectedException> constructor =
+          ConfigRejectedException.class.getDeclaredConstructor(
+              String.class, Throwable.class, UnaryOperator.class);
+      constructor.setAccessible(true);
+      return constructor.newInstance(subject, cause, mask);
     } catch (ReflectiveOperationException e) {
       throw new LinkageError("the constructor has changed", e);
     }

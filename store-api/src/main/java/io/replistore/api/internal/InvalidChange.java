@@ -11,7 +11,7 @@ public final class InvalidChange extends IllegalArgumentException {
 
   private final String revealed;
 
-  /** The {@code message} and the {@code cause} mask the values, and {@code revealed} does not. */
+  /** The {@code message} masks the values, and {@code revealed} does not. */
   public InvalidChange(String message, Throwable cause, String revealed) {
     super(message, cause);
     this.revealed = revealed;

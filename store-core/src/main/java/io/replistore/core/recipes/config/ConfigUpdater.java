@@ -8,8 +8,8 @@ import io.replistore.api.config.ConfigEdit;
 import io.replistore.api.config.ConfigReader;
 import io.replistore.api.config.ConfigValues;
 import io.replistore.api.config.ConfigVersion;
-import io.replistore.api.error.ConfigRejectedException;
 import io.replistore.api.error.ConflictException;
+import io.replistore.api.internal.ExceptionVariants;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.view.LiveView;
 import io.replistore.core.recipes.request.ConflictRetry;
@@ -87,8 +87,9 @@ record ConfigUpdater<T>(
     try {
       return ConfigContent.read(values, reader);
     } catch (RuntimeException e) {
-      throw new ConfigRejectedException(
-          subject(prefix), MaskedFailure.of(e, stored.with(edit.edits)));
+      ConfigContent content = stored.with(edit.edits);
+      throw ExceptionVariants.withMaskedReason(
+          subject(prefix), MaskedFailure.of(e, content), text -> RejectionText.mask(text, content));
     }
   }
 

@@ -1,8 +1,8 @@
 package io.replistore.core.recipes.config;
 
+import java.net.URISyntaxException;
 import java.util.Collections;
 import java.util.IdentityHashMap;
-import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -21,17 +21,11 @@ final class MaskedFailure {
   }
 
   /**
-   * A masked copy if {@code failure} quotes one of {@code values}. Applications test the class of
-   * the exception, so one that cannot be copied with its class is returned as it is.
+   * A masked copy if {@code failure} quotes one of {@code values}. Applications test the classes of
+   * an exception and its causes, so one that cannot be copied with its class stays as it is.
    */
   static RuntimeException of(RuntimeException failure, ConfigContent values) {
-    Throwable masked = ofAnyClass(failure, values);
-    return masked.getClass() == failure.getClass() ? (RuntimeException) masked : failure;
-  }
-
-  /** Like {@link #of}, but the copy has another class if necessary. */
-  static Throwable ofAnyClass(Throwable failure, ConfigContent values) {
-    return new MaskedFailure(values).masked(failure);
+    return (RuntimeException) new MaskedFailure(values).masked(failure);
   }
 
   private Throwable masked(Throwable original) {
@@ -39,14 +33,12 @@ final class MaskedFailure {
       return original;
     }
     copied.add(original);
-    Throwable copy =
-        withSameClass(original)
-            .orElseGet(() -> new RuntimeException(RejectionText.mask(original.toString(), values)));
-    copy.setStackTrace(original.getStackTrace());
     Throwable cause = original.getCause();
-    if (cause != null && !copied.contains(cause)) {
-      copy.initCause(masked(cause));
+    Throwable copy = copy(original, cause == null || copied.contains(cause) ? null : masked(cause));
+    if (copy == null) {
+      return original;
     }
+    copy.setStackTrace(original.getStackTrace());
     for (Throwable suppressed : original.getSuppressed()) {
       if (!copied.contains(suppressed)) {
         copy.addSuppressed(masked(suppressed));
@@ -68,21 +60,24 @@ final class MaskedFailure {
   }
 
   /** Only for classes of the JDK: the copy of another exception would lose its fields. */
-  private Optional<Throwable> withSameClass(Throwable original) {
+  private @Nullable Throwable copy(Throwable original, @Nullable Throwable cause) {
     Class<? extends Throwable> type = original.getClass();
     if (!type.getName().startsWith("java.")) {
-      return Optional.empty();
+      return null;
     }
-    String message = original.getMessage();
+    if (original instanceof URISyntaxException uri) { // the cause of a failed URI.create
+      String input = RejectionText.mask(uri.getInput(), values);
+      return new URISyntaxException(input, uri.getReason(), uri.getIndex()).initCause(cause);
+    }
+    String text = original.getMessage();
+    String message = text == null ? null : RejectionText.mask(text, values);
+    if (type == AssertionError.class) {
+      return new AssertionError(message, cause);
+    }
     try {
-      Throwable copy =
-          type.getConstructor(String.class)
-              .newInstance(message == null ? null : RejectionText.mask(message, values));
-      // A few classes fix their cause in the constructor.
-      type.getConstructor(String.class).newInstance("").initCause(null);
-      return Optional.of(copy);
+      return type.getConstructor(String.class).newInstance(message).initCause(cause);
     } catch (ReflectiveOperationException | IllegalStateException e) {
-      return Optional.empty();
+      return null; // The class lacks that constructor, or fixes its cause in it.
     }
   }
 

@@ -339,8 +339,7 @@ public final class StoreConfig<T> implements ConfigView<T> {
           "a view rejects these values; nothing was changed: " + RejectionText.of(e, content);
       throw new ConfigRejectedException(
           ConfigUpdater.subject(prefix),
-          new InvalidChange(
-              reason, MaskedFailure.ofAnyClass(e, content), StoreException.describe(e)));
+          new InvalidChange(reason, MaskedFailure.of(e, content), StoreException.describe(e)));
     }
   }
 

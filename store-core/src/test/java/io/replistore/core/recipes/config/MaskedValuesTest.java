@@ -13,12 +13,19 @@ import io.replistore.core.InMemoryStore;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.file.InvalidPathException;
+import java.time.format.DateTimeParseException;
+import java.util.Objects;
+import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** What an application logs about an invalid value does not include the value. */
 class MaskedValuesTest {
@@ -94,6 +101,69 @@ class MaskedValuesTest {
     assertThat(view(Reader.OWN_CALL.reader).rejected().orElseThrow().cause())
         .isExactlyInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("Illegal character");
+  }
+
+  static Stream<Throwable> causes() {
+    return Stream.of(
+        new IllegalArgumentException(URL) {},
+        new UncheckedIOException(URL, new IOException()),
+        new InvalidPathException(URL, "illegal character"),
+        new DateTimeParseException(URL, URL, 0),
+        new URISyntaxException(URL, "illegal character"),
+        new AssertionError(URL));
+  }
+
+  private Stream<Throwable> failures(ConfigView<Object> view) {
+    Admin admin = store.coordination().admin();
+    return Stream.of(
+        catchThrowable(view::value),
+        catchThrowable(() -> view.change(edit -> edit.put("pool", "6"))),
+        catchThrowable(
+            () ->
+                admin.change(
+                    "/db/", admin.values("/db/").revision(), edit -> edit.put("pool", "6"))));
+  }
+
+  @ParameterizedTest
+  @MethodSource("causes")
+  void messageOfTheStore_isMasked_whateverTheReaderThrows(Throwable cause) {
+    ConfigView<Object> view =
+        view(
+            values -> {
+              throw cause instanceof RuntimeException unchecked
+                  ? unchecked
+                  : new CompletionException(cause);
+            });
+
+    assertThat(failures(view).map(Throwable::getMessage))
+        .noneMatch(text -> text.contains("made-up-password"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("causes")
+  void nestedCause_keepsItsClass(Throwable cause) {
+    ConfigView<Object> view =
+        view(
+            values -> {
+              throw new IllegalStateException(URL, cause);
+            });
+
+    assertThat(view.rejected().orElseThrow().cause())
+        .hasMessageNotContaining("made-up-password")
+        .hasCauseExactlyInstanceOf(cause.getClass());
+    assertThat(failures(view))
+        .allSatisfy(
+            failure ->
+                assertThat(Stream.iterate(failure, Objects::nonNull, Throwable::getCause))
+                    .anyMatch(one -> one.getClass() == cause.getClass()));
+  }
+
+  @Test
+  void error_isTheCauseOfTheCause() {
+    ConfigView<Object> view = view(Reader.ASSERTION.reader);
+
+    assertThat(catchThrowable(() -> view.change(edit -> edit.put("pool", "6"))).getCause())
+        .hasCauseExactlyInstanceOf(AssertionError.class);
   }
 
   @Test
