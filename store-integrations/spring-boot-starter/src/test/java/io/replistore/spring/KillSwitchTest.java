@@ -20,6 +20,7 @@ class KillSwitchTest extends StoredPropertiesFixture {
       isOn = isEnabled && environment.getProperty("payouts.undeclared", Boolean.class, true);
       switch (environment.getProperty("fault", "")) {
         case "partner" -> throw new IllegalStateException("the bank responded with 503");
+        case "quoted" -> throw new IllegalStateException("503: {\"available\":\"false\"}");
         case "file" -> throw new NoSuchFileException("token");
         case "named" -> throw new IllegalStateException("payouts.enabled contradicts the plan");
         case "argument" ->
@@ -34,6 +35,7 @@ class KillSwitchTest extends StoredPropertiesFixture {
     "enabled, false, partner, false",
     "enabled, off, partner, false",
     "undeclared, FALSE, partner, false",
+    "enabled, false, quoted, false",
     "enabled, false, file, false",
     "enabled, false, named, true",
     "enabled, false, argument, true"

@@ -10,6 +10,7 @@ import java.nio.file.FileSystemException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -19,11 +20,11 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
 /**
  * The changed properties that may have failed a start, each list with the latest change first. An
  * exception counts by its type, its stack trace and the names and values in its message, but not by
- * its wording.
+ * its wording. A boolean that the error does not name is only suspected if a cause is an {@link
+ * IllegalArgumentException}.
  *
  * @param named those that the error names, or whose value it quotes
- * @param received those that the failed bean receives; booleans only if a cause is an {@link
- *     IllegalArgumentException}
+ * @param received those that the failed bean receives
  * @param isOutage whether the type of a cause means that something else was unavailable
  */
 record Suspects(List<String> named, List<String> received, boolean isOutage) {
@@ -72,12 +73,12 @@ record Suspects(List<String> named, List<String> received, boolean isOutage) {
     List<Throwable> causes =
         Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(CAUSES_MAX).toList();
     // A boolean cannot be mistyped, and its old value may undo an operator's kill switch.
-    boolean maySuspectSwitches =
-        causes.stream().anyMatch(IllegalArgumentException.class::isInstance);
+    boolean isBadArgument = causes.stream().anyMatch(IllegalArgumentException.class::isInstance);
+    Predicate<String> isSuspectUnnamed = name -> isBadArgument || !switches.contains(name);
     List<String> received =
         changed.stream()
             .filter(receivers.ofFailedBeans(causes, stored))
-            .filter(name -> maySuspectSwitches || !switches.contains(name))
+            .filter(isSuspectUnnamed)
             .toList();
     if (causes.stream().anyMatch(Suspects::meansOutage)) {
       return new Suspects(List.of(), received, true);
@@ -100,7 +101,8 @@ record Suspects(List<String> named, List<String> received, boolean isOutage) {
                 name ->
                     names.contains(StoredInputs.relaxed(name))
                         || quotes(text, name)
-                        || stored.value(name).filter(value -> shows(text, value)).isPresent())
+                        || (isSuspectUnnamed.test(name)
+                            && stored.value(name).filter(value -> shows(text, value)).isPresent()))
             .toList(),
         received,
         false);
