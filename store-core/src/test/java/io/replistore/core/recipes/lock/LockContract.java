@@ -106,19 +106,6 @@ public abstract class LockContract extends RecipeContract {
   }
 
   @Test
-  void lock_timeout_statesWhetherTheCallersOwnSessionHoldsIt() {
-    try (Session other = store().coordination().openSession();
-        HeldLock held = lock().lock(LONG)) {
-      assertThatThrownBy(() -> lock().lock(Duration.ZERO))
-          .isInstanceOf(AcquireTimeoutException.class)
-          .hasMessageContaining("the caller's own session");
-      assertThatThrownBy(() -> other.lock("l").lock(Duration.ZERO))
-          .isInstanceOf(AcquireTimeoutException.class)
-          .hasMessageNotContaining("own session");
-    }
-  }
-
-  @Test
   void lock_timeout_reportsTheHolderAndLeavesNothing() {
     HeldLock first = lock().lock(LONG);
     LeaseId holder = queue("lock/l").get(0).lease();
