@@ -1,8 +1,13 @@
 package io.replistore.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.replistore.api.Bytes;
+import io.replistore.api.admin.Admin;
+import io.replistore.api.admin.ConfigSetting;
+import io.replistore.api.admin.ConfigSetting.State;
+import io.replistore.api.config.ConfigValues;
 import io.replistore.api.config.ConfigView;
 import io.replistore.api.internal.SettingText;
 import java.util.List;
@@ -30,15 +35,21 @@ class StoredWhitespaceTest extends StoredPropertiesFixture {
     }
   }
 
-  private void assertReceives(ApplicationContext context, String scheme, String state) {
+  private void assertReceives(ApplicationContext context, String scheme, boolean hasNote) {
     try (ConfigView<Header> view =
         context.getBean(LiveConfigurations.class).view("/live/", Header.class)) {
       assertThat(view.value()).isEqualTo(new Header(scheme, 5));
       assertThat(context.getBean(Shop.class).scheme).isEqualTo(scheme);
       for (String prefix : List.of("/app/", "/live/")) {
-        assertThat(store.coordination().admin().settings(prefix))
-            .extracting(one -> one.name() + " " + one.state())
-            .containsExactlyInAnyOrder("scheme " + state, "rate IN_EFFECT");
+        Admin admin = store.coordination().admin();
+        ConfigValues stored = admin.values(prefix).value();
+        assertThat(admin.settings(prefix))
+            .extracting(
+                ConfigSetting::name,
+                ConfigSetting::state,
+                one -> SettingText.note(one, stored, name -> name).isPresent())
+            .containsExactlyInAnyOrder(
+                tuple("scheme", State.IN_EFFECT, hasNote), tuple("rate", State.IN_EFFECT, false));
       }
     }
   }
@@ -51,7 +62,7 @@ class StoredWhitespaceTest extends StoredPropertiesFixture {
   @Test
   void byDefault_textIsTrimmed_whichTheListAndAChangeShow() {
     try (var context = application(store, Shop.class).run()) {
-      assertReceives(context, "Bearer", "TRIMMED");
+      assertReceives(context, "Bearer", /* hasNote= */ true);
       assertThat(warnings())
           .singleElement()
           .asString()
@@ -65,7 +76,7 @@ class StoredWhitespaceTest extends StoredPropertiesFixture {
   void withTheProperty_textIsKept() {
     try (var context =
         application(store, Shop.class).run("--replistore.config.keeps-whitespace=true")) {
-      assertReceives(context, "Bearer ", "IN_EFFECT");
+      assertReceives(context, "Bearer ", /* hasNote= */ false);
       assertThat(warnings()).isEmpty();
 
       put(context, "scheme", "\t");

@@ -12,6 +12,7 @@ import io.replistore.api.admin.LockStatus;
 import io.replistore.api.admin.PartitionGroupStatus;
 import io.replistore.api.admin.QueueStatus;
 import io.replistore.api.admin.Usage;
+import io.replistore.api.config.ConfigValues;
 import io.replistore.api.coordination.DeadLetter;
 import io.replistore.api.internal.SettingText;
 import java.util.Map;
@@ -145,7 +146,11 @@ final class RecipeJson {
   }
 
   static Map<String, Object> setting(
-      ConfigSetting setting, Bytes prefix, ValueMask mask, UnaryOperator<String> names) {
+      ConfigSetting setting,
+      ConfigValues stored,
+      Bytes prefix,
+      ValueMask mask,
+      UnaryOperator<String> names) {
     Function<Bytes, String> shown = value -> mask.setting(prefix, setting.name(), value);
     return new Fields()
         .put("name", names.apply(setting.name()))
@@ -154,7 +159,7 @@ final class RecipeJson {
         .put("effectiveValue", setting.effectiveValue().map(shown))
         .put("state", setting.state().name())
         .put("related", setting.related().map(names))
-        .put("note", SettingText.note(setting, names))
+        .put("note", SettingText.note(setting, stored, names))
         .toMap();
   }
 
