@@ -3,7 +3,6 @@ package io.replistore.api.internal;
 import io.replistore.api.Bytes;
 import io.replistore.api.admin.Admin;
 import io.replistore.api.admin.ConfigSetting;
-import io.replistore.api.config.ConfigValues;
 import io.replistore.api.error.StoreException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -22,23 +21,15 @@ import java.util.stream.Collectors;
 public final class SettingText {
   private static final int WARNINGS_MAX = 20;
 
-  /** Whitespace makes no difference to a number or another converted value. */
-  private static final Set<String> TEXT_TYPES = Set.of("", "String", "CharSequence", "Object");
-
   private SettingText() {}
 
-  /** Empty if the instance uses what is {@code stored}. {@code names} masks a name. */
-  public static Optional<String> note(
-      ConfigSetting setting, ConfigValues stored, UnaryOperator<String> names) {
+  /** Empty if the instance uses what the store has. {@code names} masks a name. */
+  public static Optional<String> note(ConfigSetting setting, UnaryOperator<String> names) {
     Optional<String> related = setting.related().map(names).map(MessageText::quoted);
     String closest = related.map(name -> "; the closest known name is " + name).orElse("");
     return Optional.ofNullable(
         switch (setting.state()) {
-          case IN_EFFECT ->
-              isTrimmed(setting, stored)
-                  ? "this instance uses it without its leading and trailing whitespace; remove that, or set replistore.config.keeps-whitespace=true"
-                  : null;
-          case DEFAULT -> null;
+          case IN_EFFECT, DEFAULT -> null;
           case UNREAD -> "nothing on this instance reads it" + closest;
           case UNKNOWN ->
               "nothing shows that this instance uses it, but code may read it directly" + closest;
@@ -52,23 +43,12 @@ public final class SettingText {
                       ? "beans have this value; only what reads it before the store opens, such as a condition, misses it"
                       : "Spring reads it before the store opens")
                   + "; set it in application.yml or the environment";
+          case TRIMMED ->
+              "this instance uses it without its leading and trailing whitespace; remove that, or set replistore.config.keeps-whitespace=true";
           case STALE -> "a bean may still have an older value; restart this instance";
           case FALLBACK ->
               "a start has failed, so it has its value of the last successful start; correct it";
         });
-  }
-
-  /** Spring also removes a byte order mark, which is never meant as text. */
-  private static boolean isTrimmed(ConfigSetting setting, ConfigValues stored) {
-    if (!TEXT_TYPES.contains(setting.type()) || setting.effectiveValue().isEmpty()) {
-      return false;
-    }
-    String effective = setting.effectiveValue().get().utf8();
-    return stored
-        .find(setting.name())
-        .map(value -> value.utf8().replaceFirst("^\uFEFF+", ""))
-        .filter(text -> !text.equals(effective) && text.strip().equals(effective))
-        .isPresent();
   }
 
   /**
@@ -80,11 +60,10 @@ public final class SettingText {
     Set<String> spellings = changed.stream().map(Names::letters).collect(Collectors.toSet());
     List<String> warnings = new ArrayList<>();
     try {
-      ConfigValues stored = admin.values(prefix).value();
       for (ConfigSetting setting : admin.settings(prefix)) {
         if (spellings.contains(Names.letters(setting.name()))) {
           String name = MessageText.quoted(names.apply(setting.name()));
-          note(setting, stored, names).ifPresent(note -> warnings.add(name + ": " + note));
+          note(setting, names).ifPresent(note -> warnings.add(name + ": " + note));
         }
       }
     } catch (StoreException e) {

@@ -1,13 +1,8 @@
 package io.replistore.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.tuple;
 
 import io.replistore.api.Bytes;
-import io.replistore.api.admin.Admin;
-import io.replistore.api.admin.ConfigSetting;
-import io.replistore.api.admin.ConfigSetting.State;
-import io.replistore.api.config.ConfigValues;
 import io.replistore.api.config.ConfigView;
 import io.replistore.api.internal.SettingText;
 import java.util.List;
@@ -35,21 +30,15 @@ class StoredWhitespaceTest extends StoredPropertiesFixture {
     }
   }
 
-  private void assertReceives(ApplicationContext context, String scheme, boolean hasNote) {
+  private void assertReceives(ApplicationContext context, String scheme, String state) {
     try (ConfigView<Header> view =
         context.getBean(LiveConfigurations.class).view("/live/", Header.class)) {
       assertThat(view.value()).isEqualTo(new Header(scheme, 5));
       assertThat(context.getBean(Shop.class).scheme).isEqualTo(scheme);
       for (String prefix : List.of("/app/", "/live/")) {
-        Admin admin = store.coordination().admin();
-        ConfigValues stored = admin.values(prefix).value();
-        assertThat(admin.settings(prefix))
-            .extracting(
-                ConfigSetting::name,
-                ConfigSetting::state,
-                one -> SettingText.note(one, stored, name -> name).isPresent())
-            .containsExactlyInAnyOrder(
-                tuple("scheme", State.IN_EFFECT, hasNote), tuple("rate", State.IN_EFFECT, false));
+        assertThat(store.coordination().admin().settings(prefix))
+            .extracting(one -> one.name() + " " + one.state())
+            .containsExactlyInAnyOrder("scheme " + state, "rate IN_EFFECT");
       }
     }
   }
@@ -62,7 +51,7 @@ class StoredWhitespaceTest extends StoredPropertiesFixture {
   @Test
   void byDefault_textIsTrimmed_whichTheListAndAChangeShow() {
     try (var context = application(store, Shop.class).run()) {
-      assertReceives(context, "Bearer", /* hasNote= */ true);
+      assertReceives(context, "Bearer", "TRIMMED");
       assertThat(warnings())
           .singleElement()
           .asString()
@@ -76,7 +65,7 @@ class StoredWhitespaceTest extends StoredPropertiesFixture {
   void withTheProperty_textIsKept() {
     try (var context =
         application(store, Shop.class).run("--replistore.config.keeps-whitespace=true")) {
-      assertReceives(context, "Bearer ", /* hasNote= */ false);
+      assertReceives(context, "Bearer ", "IN_EFFECT");
       assertThat(warnings()).isEmpty();
 
       put(context, "scheme", "\t");

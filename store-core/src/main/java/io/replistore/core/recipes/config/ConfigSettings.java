@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 
@@ -16,6 +17,19 @@ record ConfigSettings(StoredValues now) {
   private static final int SUGGESTIONS_MAX = 100;
 
   private static final int SUGGESTED_CHARS_MAX = 200;
+
+  private static final List<State> PRECEDENCE =
+      List.of(
+          State.FALLBACK,
+          State.STALE,
+          State.READ_EARLY,
+          State.OVERRIDDEN,
+          State.PENDING,
+          State.TRIMMED,
+          State.IN_EFFECT,
+          State.DEFAULT,
+          State.UNKNOWN,
+          State.UNREAD);
 
   /**
    * @param views those whose prefix contains this one, or is inside it
@@ -33,8 +47,9 @@ record ConfigSettings(StoredValues now) {
   }
 
   /** A view that lacks a value matters more than one that has it, unless it may not read it. */
-  private static State precedence(ConfigSetting setting) {
-    return setting.state() == State.PENDING && !isRead(setting) ? State.UNKNOWN : setting.state();
+  private static int precedence(ConfigSetting setting) {
+    boolean mayBeUnread = setting.state() == State.PENDING && !isRead(setting);
+    return PRECEDENCE.indexOf(mayBeUnread ? State.UNKNOWN : setting.state());
   }
 
   private static boolean isRead(ConfigSetting setting) {
@@ -52,7 +67,7 @@ record ConfigSettings(StoredValues now) {
       if (name.isEmpty() || (stored.isEmpty() && !isRead(used))) {
         continue;
       }
-      boolean isUsed = used.state() == State.IN_EFFECT || used.state() == State.DEFAULT;
+      boolean isUsed = Set.of(State.IN_EFFECT, State.TRIMMED, State.DEFAULT).contains(used.state());
       boolean isBehind =
           reading
               .content()

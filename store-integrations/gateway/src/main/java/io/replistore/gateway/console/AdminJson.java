@@ -4,10 +4,12 @@ import static io.replistore.api.internal.MessageText.MASK;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.Revision;
+import io.replistore.api.admin.ConfigSetting;
 import io.replistore.api.admin.JobSummary;
 import io.replistore.api.admin.Problem;
 import io.replistore.api.coordination.FencingToken;
 import io.replistore.api.internal.SensitiveFields;
+import io.replistore.api.internal.SettingText;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.gateway.shaded.google.gson.Gson;
 import io.replistore.gateway.shaded.google.gson.GsonBuilder;
@@ -34,7 +36,7 @@ public final class AdminJson {
           .newBuilder()
           .registerTypeAdapter(Problem.class, as(AdminJson::problem))
           .registerTypeAdapter(JobSummary.class, as(AdminJson::job))
-          .registerTypeAdapter(ShownValues.Setting.class, as(AdminJson::setting))
+          .registerTypeAdapter(ConfigSetting.class, as(AdminJson::setting))
           .create();
 
   private AdminJson() {}
@@ -83,9 +85,9 @@ public final class AdminJson {
     return json;
   }
 
-  private static JsonObject setting(ShownValues.Setting setting) {
-    JsonObject json = PLAIN.toJsonTree(setting.use()).getAsJsonObject();
-    setting.note().ifPresent(note -> json.addProperty("note", note));
+  private static JsonObject setting(ConfigSetting setting) {
+    JsonObject json = PLAIN.toJsonTree(setting).getAsJsonObject();
+    SettingText.note(setting, name -> name).ifPresent(note -> json.addProperty("note", note));
     return json;
   }
 

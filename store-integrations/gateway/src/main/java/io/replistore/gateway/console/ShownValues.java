@@ -6,9 +6,7 @@ import io.replistore.api.admin.ConfigChange;
 import io.replistore.api.admin.ConfigSetting;
 import io.replistore.api.config.ConfigValues;
 import io.replistore.api.config.ConfigVersion;
-import io.replistore.api.internal.SettingText;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -19,11 +17,11 @@ import java.util.stream.Stream;
  * @param settings how this member uses the current values; empty for a revert
  */
 public record ShownValues(
-    Revision revision, List<Value> values, List<ConfigChange.Edit> edits, List<Setting> settings) {
+    Revision revision,
+    List<Value> values,
+    List<ConfigChange.Edit> edits,
+    List<ConfigSetting> settings) {
   public record Value(String name, Bytes value) {}
-
-  /** The {@code note} explains why the member does not use the value as it is stored. */
-  public record Setting(ConfigSetting use, Optional<String> note) {}
 
   public static ShownValues of(
       ConfigVersion<ConfigValues> now, ConfigValues shown, List<ConfigSetting> settings) {
@@ -38,8 +36,6 @@ public record ShownValues(
             .filter(name -> !now.value().find(name).equals(shown.find(name)))
             .map(name -> new ConfigChange.Edit(name, now.value().find(name), shown.find(name)))
             .toList(),
-        settings.stream()
-            .map(one -> new Setting(one, SettingText.note(one, now.value(), name -> name)))
-            .toList());
+        settings);
   }
 }

@@ -163,9 +163,7 @@ final class AdminViews {
             .put(
                 "settings",
                 settings.stream()
-                    .map(
-                        one ->
-                            RecipeJson.setting(one, values, prefix, mask, names(caller, request)))
+                    .map(one -> RecipeJson.setting(one, prefix, mask, names(caller, request)))
                     .toList())
             .toMap());
   }

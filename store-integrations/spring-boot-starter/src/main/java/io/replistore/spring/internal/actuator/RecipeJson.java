@@ -12,7 +12,6 @@ import io.replistore.api.admin.LockStatus;
 import io.replistore.api.admin.PartitionGroupStatus;
 import io.replistore.api.admin.QueueStatus;
 import io.replistore.api.admin.Usage;
-import io.replistore.api.config.ConfigValues;
 import io.replistore.api.coordination.DeadLetter;
 import io.replistore.api.internal.SettingText;
 import java.util.Map;
@@ -146,11 +145,7 @@ final class RecipeJson {
   }
 
   static Map<String, Object> setting(
-      ConfigSetting setting,
-      ConfigValues stored,
-      Bytes prefix,
-      ValueMask mask,
-      UnaryOperator<String> names) {
+      ConfigSetting setting, Bytes prefix, ValueMask mask, UnaryOperator<String> names) {
     Function<Bytes, String> shown = value -> mask.setting(prefix, setting.name(), value);
     return new Fields()
         .put("name", names.apply(setting.name()))
@@ -159,7 +154,7 @@ final class RecipeJson {
         .put("effectiveValue", setting.effectiveValue().map(shown))
         .put("state", setting.state().name())
         .put("related", setting.related().map(names))
-        .put("note", SettingText.note(setting, stored, names))
+        .put("note", SettingText.note(setting, names))
         .toMap();
   }
 

@@ -62,8 +62,15 @@ final class StoredProperties {
   record Entry(String name, String property, Bytes value, boolean keepsWhitespace) {
     /** What the application receives. */
     String text() {
-      String text = StringUtils.trimLeadingCharacter(value.utf8(), '\uFEFF');
-      return keepsWhitespace ? text : text.strip();
+      return keepsWhitespace ? wholeText() : wholeText().strip();
+    }
+
+    boolean isTrimmed() {
+      return !text().equals(wholeText());
+    }
+
+    private String wholeText() {
+      return StringUtils.trimLeadingCharacter(value.utf8(), '\uFEFF');
     }
   }
 
