@@ -92,14 +92,21 @@ final class DiskFaultProgram {
     }
   }
 
-  /** The followers could commit without the leader's disk, until the leader's memory is full. */
+  /** The followers commit without the leader's disk, so the leader stays until its memory fills. */
   private static void stall(Path directory) throws IOException {
     Path cluster = directory.resolve("cluster");
-    try (TestCluster members = TestCluster.open(o -> o.directory(cluster).awaitTimeout(TIMEOUT))) {
+    try (TestCluster members =
+        TestCluster.open(
+            o ->
+                o.directory(cluster).awaitTimeout(TIMEOUT).config(c -> c.memoryBytes(128 << 20)))) {
       DiskFaults disks = DiskFaults.ofThisProcess();
       TestMember leader = members.leader();
+      TestMember follower = members.followers().get(0);
       disks.begin(Kind.SYNC_IS_SLOW, cluster.resolve(leader.name()), TIMEOUT.dividedBy(3));
-      members.followers().get(0).store().kv().put("/more", "1");
+      // 6 of the 8 MiB that pending entries may take.
+      for (int i = 0; i < 24; i++) {
+        follower.store().kv().put("/more", "1".repeat(256 << 10));
+      }
       members.leaderOtherThan(leader).store().kv().put("/more", "2");
       disks.end();
       members.awaitConverged();

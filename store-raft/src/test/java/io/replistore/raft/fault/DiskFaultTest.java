@@ -53,7 +53,7 @@ class DiskFaultTest {
   }
 
   @Test
-  void stall_diskOfTheLeader_anotherMemberLeads() throws Exception {
+  void stall_diskOfTheLeader_anotherMemberLeadsBeforeItsMemoryIsFull() throws Exception {
     run(List.of(directory.toString(), "stands-still"));
   }
 
