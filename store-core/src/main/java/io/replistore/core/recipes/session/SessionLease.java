@@ -238,7 +238,11 @@ public final class SessionLease {
       return;
     }
     long sentNanos = ticker.nanos() - stalled.toNanos();
-    renewIn(validity.minus(stalled).dividedBy(RENEWALS_PER_TTL), regularRenewal);
+    Duration retry = validity.dividedBy(RETRIES_PER_TTL);
+    // A renewal during a stall extends nothing, so the next one should follow the stall's end soon.
+    boolean isStalled = stalled.compareTo(retry) >= 0;
+    renewIn(
+        isStalled ? retry : validity.minus(stalled).dividedBy(RENEWALS_PER_TTL), regularRenewal);
     CompletableFuture<?> unused =
         store
             .leases()
