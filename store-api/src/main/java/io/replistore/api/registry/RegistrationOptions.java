@@ -58,12 +58,12 @@ public record RegistrationOptions(Duration ttl, boolean replaces, boolean retrie
    * example because the application starts before there is a leader. The call then still returns a
    * registration, which is {@link Registration.State#REJOINING} until the instance is discoverable.
    *
-   * <p>An ID that is in use may be left from a crash of this process, if its value is equal or the
-   * call began on a member without a leader. The call then observes the other lease for up to 25 s.
-   * The call throws if that lease is being renewed, and otherwise returns a registration that waits
-   * for the lease to expire. A live owner that is found only later, as with a TTL above 30 s or
-   * after an outage, ends the registration with {@link Registration.State#REPLACED}. So listen to
-   * its state:
+   * <p>An ID that is in use may be left from a crash of this process, if its value is equal, if it
+   * was registered before this member opened, or if the call began on a member without a leader.
+   * The call then observes the other lease for up to 25 s. The call throws if that lease is being
+   * renewed, and otherwise returns a registration that waits for the lease to expire. A live owner
+   * that is found only later, as with a TTL above 30 s or after an outage, ends the registration
+   * with {@link Registration.State#REPLACED}. So listen to its state:
    *
    * <pre>{@code
    * Registration self = registry.register(instance, o -> o.retrying());

@@ -316,6 +316,11 @@ public final class StoreEngine implements ReplicatedStore {
     return ScopedStore.readOnly(this, recipeStore, recipes);
   }
 
+  /** Called when a member has caught up, before its application receives this store. */
+  public void onOpened() {
+    sessions.onOpened(state.store().revision());
+  }
+
   @Override
   public void close() {
     closing.run();

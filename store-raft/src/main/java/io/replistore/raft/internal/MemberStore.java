@@ -273,6 +273,7 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
   /** See {@link OpeningWait}. */
   void awaitCurrent() throws InterruptedException {
     new OpeningWait(config, this, lifecycle).run();
+    store.onOpened();
   }
 
   ReplicatedStore store() {

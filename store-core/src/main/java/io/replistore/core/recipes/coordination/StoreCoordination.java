@@ -137,6 +137,7 @@ final class StoreCoordination extends NamedRecipes
         options -> openSession(defaults -> options),
         options -> registry.openLater(sessions.store(), options).thenApply(StoreSession::new),
         registry::keeps,
+        registry::precedesOpen,
         registry.common(AttemptQueue.class, () -> new AttemptQueue(context.own())),
         context,
         registry.defaults().ttl());

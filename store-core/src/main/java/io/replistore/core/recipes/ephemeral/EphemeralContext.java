@@ -9,6 +9,7 @@ import io.replistore.core.time.Ticker;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 
 /**
@@ -17,6 +18,7 @@ import java.util.function.Predicate;
  * @param open opens a session on the caller's thread
  * @param sessions opens a session without blocking
  * @param isKept whether a session of this store renews a lease
+ * @param precedesOpen whether a revision had been written when this member opened
  * @param attempts shared by all ephemeral keys of the store
  * @param ttl the TTL of keys that set none
  */
@@ -24,6 +26,7 @@ public record EphemeralContext(
     Function<SessionOptions, Session> open,
     Function<SessionOptions, CompletableFuture<Session>> sessions,
     Predicate<LeaseId> isKept,
+    LongPredicate precedesOpen,
     AttemptQueue attempts,
     RecipeContext recipes,
     Duration ttl) {

@@ -75,7 +75,7 @@ public record EphemeralKeys(RecipeStore store, EphemeralContext context) {
 
   /**
    * Whether the existing key may be that of this process before a crash: the key has the same value
-   * or this member has just started, and no process is seen to renew its lease.
+   * or may be older than this process, and no process is seen to renew its lease.
    */
   private boolean mayBeLeftOver(Bytes key, Bytes value, boolean isStarting) {
     return store
@@ -85,7 +85,9 @@ public record EphemeralKeys(RecipeStore store, EphemeralContext context) {
         .map(
             old ->
                 context.mayBeAbandoned(old.lease())
-                    && (isStarting || old.value().equals(value))
+                    && (isStarting
+                        || context.precedesOpen().test(old.createRevision().value())
+                        || old.value().equals(value))
                     && !OwnerProbe.awaitRenewals(store, old.lease(), context.ticker()))
         .orElse(true);
   }

@@ -40,6 +40,7 @@ public final class SessionRegistry implements AutoCloseable {
   private final SessionGrants grants = new SessionGrants();
   private final SessionJournal journal;
   private final Revocations revocations;
+  private volatile long openedRevision;
   private final GracePeriod gracePeriod;
   private final Pauses pauses;
   private final Set<SessionLease> kept = ConcurrentHashMap.newKeySet();
@@ -75,6 +76,18 @@ public final class SessionRegistry implements AutoCloseable {
 
   static Duration limited(Duration ttl, StoreLimits limits) {
     return ttl.compareTo(limits.leaseTtlMax()) < 0 ? ttl : limits.leaseTtlMax();
+  }
+
+  /** Notes the revision with which the application received a member's store. */
+  public void onOpened(long revision) {
+    openedRevision = revision;
+  }
+
+  /**
+   * Whether {@code revision} had been written when the application received this member's store.
+   */
+  public boolean precedesOpen(long revision) {
+    return revision <= openedRevision;
   }
 
   /** The options of the default session, and those that other sessions start from. */

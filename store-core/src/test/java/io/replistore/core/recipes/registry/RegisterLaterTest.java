@@ -99,6 +99,7 @@ class RegisterLaterTest {
             options -> seen.coordination().openSession(defaults -> options),
             options -> openSession(seen, options.ttl()),
             lease -> false,
+            revision -> false,
             new AttemptQueue(Runnable::run),
             TestContexts.of(Runnable::run, clock),
             SessionOptions.DEFAULT.ttl());
