@@ -47,6 +47,7 @@ class DuplicateNameTest {
   private Contact contact = Contact.PEERS;
   private int voters = 3;
   private int replaced = MEMBER;
+  private boolean waitsInOpen = true;
 
   private static String address(int instance) {
     return "127.0.0.1:740" + instance;
@@ -68,6 +69,9 @@ class DuplicateNameTest {
       config.join(peer(0));
     } else {
       config.peers(peer(0), peer(1), peer(Math.max(instance, MEMBER)));
+    }
+    if (!waitsInOpen) {
+      config.catchUpTimeout(Duration.ZERO);
     }
     ReplicatedStore store = RaftStore.open(config.build());
     stores.add(store);
@@ -212,6 +216,7 @@ class DuplicateNameTest {
   void duplicate_isRestarted_onlyItsRunningTimeAddsUp(Simulation simulation) {
     openCluster(Contact.PEERS, 0);
     skipOverlapExcept(Duration.ofSeconds(35));
+    waitsInOpen = false; // That wait is running time too.
     for (int run = 0; run < 3; run++) {
       try (ReplicatedStore duplicate = openWaiting()) {
         simulation.sleep(Duration.ofSeconds(10));
