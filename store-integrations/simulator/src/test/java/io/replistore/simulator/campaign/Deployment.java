@@ -141,13 +141,13 @@ final class Deployment {
   }
 
   private RaftStoreConfig.Builder prepare(String name, RaftStoreConfig.Builder config) {
+    onOpening.accept(name); // First, because a member no longer leads during an operator's command.
     for (SimulatedMember member : List.copyOf(commands.keySet())) {
       if (member.name().equals(name)) {
         commands.get(member).accept(config.build());
         commands.remove(member);
       }
     }
-    onOpening.accept(name);
     return config;
   }
 
