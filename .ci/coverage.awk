@@ -61,7 +61,7 @@ END {
 function area() {
   if (class ~ /^raft\./) return "store-raft"
   if (class ~ /^client\./) return "client"
-  return class ~ /^core\.recipes\./ ? "recipes" : "engine"
+  return class ~ /^core\.internal\.recipes\./ ? "recipes" : "engine"
 }
 
 function add(name) {

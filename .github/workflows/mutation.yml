@@ -15,7 +15,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        package: [lease, recipes.session, recipes.lock, recipes.queue, recipes.topic, recipes.partition]
+        package: [store.lease, recipes.session, recipes.lock, recipes.queue, recipes.topic, recipes.partition]
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4

@@ -172,7 +172,7 @@
                 <copy file="../launcher.sh" tofile="${program}.sh" overwrite="true">
                   <filterset>
                     <filter token="name" value="replistore" />
-                    <filter token="marker" value="io/replistore/core/backup/format/BackupInput" />
+                    <filter token="marker" value="io/replistore/core/internal/store/backup/format/BackupInput" />
                     <filter token="options" value="" />
                   </filterset>
                 </copy>

@@ -1,16 +1,16 @@
 // Not compiled by the build: RollingUpgradeTest runs it on the internals of 0.4.0 and later.
 
 import io.replistore.api.cluster.MemberId;
-import io.replistore.core.apply.LeaseListener;
-import io.replistore.core.apply.LogEntry;
-import io.replistore.core.apply.MvccStateMachine;
-import io.replistore.core.command.Command;
-import io.replistore.core.command.RequestId;
-import io.replistore.core.mvcc.CommitListener;
-import io.replistore.core.mvcc.Compactor;
-import io.replistore.core.mvcc.LeaseTable;
-import io.replistore.core.mvcc.MvccStore;
-import io.replistore.core.storage.memory.InMemoryStorage;
+import io.replistore.core.internal.store.apply.LeaseListener;
+import io.replistore.core.internal.store.apply.LogEntry;
+import io.replistore.core.internal.store.apply.MvccStateMachine;
+import io.replistore.core.internal.store.command.Command;
+import io.replistore.core.internal.store.command.RequestId;
+import io.replistore.core.internal.store.mvcc.CommitListener;
+import io.replistore.core.internal.store.mvcc.Compactor;
+import io.replistore.core.internal.store.mvcc.LeaseTable;
+import io.replistore.core.internal.store.mvcc.MvccStore;
+import io.replistore.core.internal.store.storage.memory.InMemoryStorage;
 import java.lang.reflect.Proxy;
 import java.util.HexFormat;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.replistore.core;
 
 import io.replistore.api.backup.BackupTarget;
-import io.replistore.core.backup.BackupFile;
-import io.replistore.core.storage.FileRetries;
-import io.replistore.core.storage.OwnerOnly;
+import io.replistore.core.internal.store.backup.BackupFile;
+import io.replistore.core.internal.store.storage.FileRetries;
+import io.replistore.core.internal.store.storage.OwnerOnly;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

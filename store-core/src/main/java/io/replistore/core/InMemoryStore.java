@@ -2,9 +2,9 @@ package io.replistore.core;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.backup.RestoreOptions;
-import io.replistore.core.engine.state.StateRestorer;
-import io.replistore.core.standalone.LocalStore;
-import io.replistore.core.storage.memory.InMemoryStorage;
+import io.replistore.core.internal.engine.standalone.LocalStore;
+import io.replistore.core.internal.engine.state.StateRestorer;
+import io.replistore.core.internal.store.storage.memory.InMemoryStorage;
 import java.util.function.UnaryOperator;
 
 /**

@@ -34,23 +34,13 @@ public final class Architecture {
             .importPackages(roots);
   }
 
-  /** The packages of store-core that the client may use. */
+  /** The three groups of store-core that the client may use, and the public clock. */
   public static DescribedPredicate<JavaClass> sharedWithClient() {
     return resideInAnyPackage(
-        Stream.of(
-                "duty",
-                "frontend",
-                "health",
-                "memory",
-                "recipes",
-                "settings",
-                "threads",
-                "time",
-                "tls",
-                "util",
-                "value")
-            .map(name -> "io.replistore.core." + name + "..")
-            .toArray(String[]::new));
+        "io.replistore.core.internal.frontend..",
+        "io.replistore.core.internal.recipes..",
+        "io.replistore.core.internal.common..",
+        "io.replistore.core.time");
   }
 
   /** Unlike ArchUnit's {@code callMethod}, this also matches method references and subclasses. */

@@ -30,6 +30,12 @@ import org.junit.jupiter.api.Test;
 /** Layering rules, and the dependencies that the replicated state must not have. */
 class ArchitectureTest {
   private static final String CORE = "io.replistore.core";
+  private static final String INTERNAL = CORE + ".internal";
+  private static final String ENGINE = INTERNAL + ".engine";
+  private static final String FRONTEND = INTERNAL + ".frontend";
+  private static final String RECIPES = INTERNAL + ".recipes";
+  private static final String STORE = INTERNAL + ".store";
+  private static final String COMMON = INTERNAL + ".common";
   private static final Architecture ARCHITECTURE = new Architecture(CORE, "io.replistore.api");
 
   /**
@@ -38,7 +44,7 @@ class ArchitectureTest {
    */
   private record Exemption(JavaClass user, Class<?> used) {
     Exemption(String user, Class<?> used) {
-      this(ARCHITECTURE.get(CORE + "." + user), used);
+      this(ARCHITECTURE.get(STORE + "." + user), used);
     }
 
     boolean covers(Dependency dependency) {
@@ -66,117 +72,151 @@ class ArchitectureTest {
           new Exemption("mvcc.usage.TrieSampler", HashMap.class));
 
   @Test
-  void layers_dependOnlyOnLowerLayers() {
+  void groups_dependOnlyOnLowerGroups() {
     ARCHITECTURE.check(
         layeredArchitecture()
             .consideringOnlyDependenciesInLayers()
-            .ensureAllClassesAreContainedInArchitectureIgnoring("io.replistore.api..")
-            .layer("util")
-            .definedBy("io.replistore.core.util..")
-            .layer("memory")
-            .definedBy("io.replistore.core.memory..")
-            .layer("time")
-            .definedBy("io.replistore.core.time..")
-            .layer("threads")
-            .definedBy("io.replistore.core.threads..")
-            .layer("duty")
-            .definedBy("io.replistore.core.duty..")
-            .layer("storage")
-            .definedBy("io.replistore.core.storage..")
-            .layer("members")
-            .definedBy("io.replistore.core.members..")
-            .layer("codec")
-            .definedBy("io.replistore.core.codec..")
-            .layer("mvcc")
-            .definedBy("io.replistore.core.mvcc..")
-            .layer("command")
-            .definedBy("io.replistore.core.command..")
-            .layer("watch")
-            .definedBy("io.replistore.core.watch..")
-            .layer("lease")
-            .definedBy("io.replistore.core.lease..")
-            .layer("recipes")
-            .definedBy("io.replistore.core.recipes..")
-            .layer("apply")
-            .definedBy("io.replistore.core.apply..")
-            .layer("backup")
-            .definedBy("io.replistore.core.backup..")
-            .layer("health")
-            .definedBy("io.replistore.core.health..")
-            .layer("tls")
-            .definedBy("io.replistore.core.tls..")
-            .layer("value")
-            .definedBy("io.replistore.core.value..")
-            .layer("frontend")
-            .definedBy("io.replistore.core.frontend..")
-            .layer("engine")
-            .definedBy("io.replistore.core.engine..")
-            .layer("standalone")
-            .definedBy("io.replistore.core.standalone..")
-            .layer("settings")
-            .definedBy("io.replistore.core.settings..")
-            .layer("core")
+            .ensureAllClassesAreContainedInArchitectureIgnoring(
+                resideInAnyPackage("io.replistore.api..", INTERNAL))
+            .layer("api")
             .definedBy(CORE)
-            .whereLayer("util")
+            .layer("engine")
+            .definedBy(ENGINE + "..")
+            .layer("frontend")
+            .definedBy(FRONTEND + "..")
+            .layer("recipes")
+            .definedBy(RECIPES + "..")
+            .layer("store")
+            .definedBy(STORE + "..")
+            .layer("common")
+            .definedBy(COMMON + "..", CORE + ".time")
+            .whereLayer("engine")
+            .mayOnlyAccessLayers("frontend", "recipes", "store", "common")
+            .whereLayer("frontend")
+            .mayOnlyAccessLayers("recipes", "common")
+            .whereLayer("recipes")
+            .mayOnlyAccessLayers("common")
+            .whereLayer("store")
+            .mayOnlyAccessLayers("common")
+            .whereLayer("common")
+            .mayNotAccessAnyLayer(),
+        Violation.dependency(STORE + ".mvcc", ENGINE),
+        Violation.dependency(STORE + ".lease", RECIPES + ".session"),
+        Violation.dependency(ENGINE, CORE),
+        Violation.member(INTERNAL + Architecture.NEW_PACKAGE, ""));
+  }
+
+  @Test
+  void storeAndCommon_dependOnlyOnLowerLayers() {
+    ARCHITECTURE.check(
+        layeredArchitecture()
+            .consideringOnlyDependenciesInLayers()
+            .ensureAllClassesAreContainedInArchitectureIgnoring(
+                resideOutsideOfPackages(STORE + ".*..", COMMON + ".*.."))
+            .layer("apply")
+            .definedBy(STORE + ".apply..")
+            .layer("backup")
+            .definedBy(STORE + ".backup..")
+            .layer("lease")
+            .definedBy(STORE + ".lease..")
+            .layer("watch")
+            .definedBy(STORE + ".watch..")
+            .layer("mvcc")
+            .definedBy(STORE + ".mvcc..")
+            .layer("codec")
+            .definedBy(STORE + ".codec..")
+            .layer("command")
+            .definedBy(STORE + ".command..")
+            .layer("members")
+            .definedBy(STORE + ".members..")
+            .layer("storage")
+            .definedBy(STORE + ".storage..")
+            .layer("settings")
+            .definedBy(COMMON + ".settings..")
+            .layer("tls")
+            .definedBy(COMMON + ".tls..")
+            .layer("health")
+            .definedBy(COMMON + ".health..")
+            .layer("duty")
+            .definedBy(COMMON + ".duty..")
+            .layer("threads")
+            .definedBy(COMMON + ".threads..")
+            .layer("time")
+            .definedBy(COMMON + ".time..")
+            .layer("memory")
+            .definedBy(COMMON + ".memory..")
+            .layer("value")
+            .definedBy(COMMON + ".value..")
+            .layer("util")
+            .definedBy(COMMON + ".util..")
+            .layer("clock")
+            .definedBy(CORE + ".time")
+            .whereLayer("apply")
+            .mayOnlyAccessLayers("mvcc", "codec", "command", "members", "memory", "value")
+            .whereLayer("backup")
+            .mayOnlyAccessLayers("mvcc", "codec", "members", "storage", "memory")
+            .whereLayer("lease")
+            .mayOnlyAccessLayers("command", "clock", "util")
+            .whereLayer("watch")
+            .mayOnlyAccessLayers("threads", "time", "clock", "memory", "util")
+            .whereLayer("mvcc")
+            .mayOnlyAccessLayers("codec", "members", "storage", "memory", "value", "util")
+            .whereLayer("codec")
+            .mayOnlyAccessLayers("members")
+            .whereLayer("command")
+            .mayOnlyAccessLayers("members")
+            .whereLayer("members")
             .mayNotAccessAnyLayer()
+            .whereLayer("storage")
+            .mayOnlyAccessLayers("util")
+            .whereLayer("settings")
+            .mayOnlyAccessLayers("tls")
+            .whereLayer("tls")
+            .mayOnlyAccessLayers("health")
+            .whereLayer("health")
+            .mayOnlyAccessLayers("clock")
+            .whereLayer("duty")
+            .mayOnlyAccessLayers("threads", "time", "clock", "util")
+            .whereLayer("threads")
+            .mayOnlyAccessLayers("time", "clock", "util")
+            .whereLayer("time")
+            .mayOnlyAccessLayers("clock", "util")
             .whereLayer("memory")
             .mayNotAccessAnyLayer()
             .whereLayer("value")
             .mayNotAccessAnyLayer()
-            .whereLayer("frontend")
-            .mayOnlyBeAccessedByLayers("engine", "standalone", "core")
-            .whereLayer("core")
-            .mayNotBeAccessedByAnyLayer()
-            .whereLayer("settings")
-            .mayNotBeAccessedByAnyLayer()
-            .whereLayer("standalone")
-            .mayOnlyBeAccessedByLayers("core")
-            .whereLayer("engine")
-            .mayOnlyBeAccessedByLayers("standalone", "core")
-            .whereLayer("tls")
-            .mayOnlyBeAccessedByLayers("settings")
-            .whereLayer("health")
-            .mayOnlyBeAccessedByLayers("tls", "engine", "standalone")
-            .whereLayer("backup")
-            .mayOnlyBeAccessedByLayers("engine", "core")
-            .whereLayer("apply")
-            .mayOnlyBeAccessedByLayers("engine", "standalone")
-            .whereLayer("lease")
-            .mayOnlyBeAccessedByLayers("engine", "standalone")
-            .whereLayer("watch")
-            .mayOnlyBeAccessedByLayers("engine")
-            .whereLayer("recipes")
-            .mayOnlyBeAccessedByLayers("frontend", "engine")
-            .whereLayer("command")
-            .mayOnlyBeAccessedByLayers("apply", "lease", "engine", "standalone")
-            .whereLayer("mvcc")
-            .mayOnlyBeAccessedByLayers("apply", "backup", "engine")
-            .whereLayer("codec")
-            .mayOnlyBeAccessedByLayers("mvcc", "apply", "backup", "engine")
-            .whereLayer("members")
-            .mayOnlyBeAccessedByLayers("codec", "mvcc", "command", "apply", "backup", "engine")
-            .whereLayer("storage")
-            .mayOnlyBeAccessedByLayers("mvcc", "backup", "engine", "standalone", "core")
-            .whereLayer("duty")
-            .mayOnlyBeAccessedByLayers("recipes", "engine")
-            .whereLayer("threads")
-            .mayOnlyBeAccessedByLayers(
-                "duty", "watch", "recipes", "frontend", "engine", "standalone")
-            .whereLayer("time")
-            .mayOnlyBeAccessedByLayers(
-                "threads",
-                "duty",
-                "watch",
-                "lease",
-                "recipes",
-                "health",
-                "frontend",
-                "engine",
-                "standalone",
-                "core"),
-        Violation.dependency(CORE + ".mvcc", CORE + ".engine"),
-        Violation.dependency(CORE + ".value", CORE + ".util"),
-        Violation.member(CORE + Architecture.NEW_PACKAGE, ""));
+            .whereLayer("util")
+            .mayNotAccessAnyLayer()
+            .whereLayer("clock")
+            .mayOnlyAccessLayers("util"),
+        Violation.dependency(STORE + ".mvcc", STORE + ".apply"),
+        Violation.dependency(COMMON + ".value", COMMON + ".util"),
+        Violation.member(STORE + Architecture.NEW_PACKAGE, ""));
+  }
+
+  /** The engine and the public classes reach lower packages only where they assemble them. */
+  @Test
+  void assembly_usesOnlyThePartsThatItNeeds() {
+    ARCHITECTURE.check(
+        noClasses()
+            .that(resideInAnyPackage(CORE, ENGINE + ".standalone"))
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(
+                RECIPES + "..",
+                STORE + ".mvcc..",
+                STORE + ".watch..",
+                STORE + ".codec..",
+                STORE + ".members..",
+                COMMON + ".duty.."),
+        Violation.dependency(CORE, STORE + ".mvcc"));
+    ARCHITECTURE.check(
+        noClasses()
+            .that(resideOutsideOfPackages(COMMON + ".."))
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(COMMON + ".settings..", COMMON + ".tls.."),
+        Violation.dependency(ENGINE, COMMON + ".settings"));
   }
 
   /** Otherwise the client would reach the engine through these packages. */
@@ -188,14 +228,14 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat(
                 resideInAnyPackage(CORE + "..").and(Architecture.sharedWithClient().negate())),
-        Violation.dependency(CORE + ".frontend", CORE + ".engine.request"));
+        Violation.dependency(FRONTEND, ENGINE + ".request"));
   }
 
   @Test
   void packages_haveNoCycles() {
     ARCHITECTURE.check(
         slices().matching(CORE + ".(**)").should().beFreeOfCycles(),
-        Violation.cycle(CORE + ".recipes.lock", CORE + ".recipes.queue"));
+        Violation.cycle(RECIPES + ".lock", RECIPES + ".queue"));
   }
 
   /** Recipes access the data as any application does. */
@@ -203,19 +243,20 @@ class ArchitectureTest {
   void recipes_dependOnlyOnPublicInterfacesAndTime() {
     ARCHITECTURE.check(
         noClasses()
-            .that(resideInAnyPackage("io.replistore.core.recipes.."))
+            .that(resideInAnyPackage(RECIPES + ".."))
             .should()
             .dependOnClassesThat(
                 resideInAnyPackage("io.replistore.core..")
                     .and(
                         resideOutsideOfPackages(
-                            "io.replistore.core.recipes..",
-                            "io.replistore.core.memory..",
-                            "io.replistore.core.duty..",
-                            "io.replistore.core.threads..",
-                            "io.replistore.core.time..",
-                            "io.replistore.core.util.."))),
-        Violation.dependency(CORE + ".recipes.lock", CORE + ".mvcc"));
+                            RECIPES + "..",
+                            COMMON + ".memory..",
+                            COMMON + ".duty..",
+                            COMMON + ".threads..",
+                            COMMON + ".time..",
+                            CORE + ".time",
+                            COMMON + ".util.."))),
+        Violation.dependency(RECIPES + ".lock", STORE + ".mvcc"));
   }
 
   /** The application can block the callbacks of its own view, which also has no reserve. */
@@ -223,19 +264,18 @@ class ArchitectureTest {
   void recipes_useARecipeStore_unlessTheyRunApplicationCode() {
     ARCHITECTURE.check(
         noClasses()
-            .that(resideInAnyPackage(CORE + ".recipes.."))
+            .that(resideInAnyPackage(RECIPES + ".."))
             .and(
                 resideOutsideOfPackages(
-                    CORE + ".recipes.config",
-                    CORE + ".recipes.coordination",
-                    CORE + ".recipes.keyspace",
-                    CORE + ".recipes.scope",
-                    CORE + ".recipes.stm",
-                    CORE + ".recipes.topic"))
+                    RECIPES + ".config",
+                    RECIPES + ".coordination",
+                    RECIPES + ".keyspace",
+                    RECIPES + ".stm",
+                    RECIPES + ".topic"))
             .should()
             .dependOnClassesThat()
             .belongToAnyOf(ReplicatedStore.class),
-        Violation.member(CORE + ".recipes.lock", "io.replistore.api.ReplicatedStore store;"));
+        Violation.member(RECIPES + ".lock", "io.replistore.api.ReplicatedStore store;"));
   }
 
   /** This lets every layer use them. */
@@ -243,12 +283,12 @@ class ArchitectureTest {
   void tools_doNotDependOnTheStore() {
     ARCHITECTURE.check(
         noClasses()
-            .that(resideInAnyPackage("io.replistore.core.util.."))
+            .that(resideInAnyPackage(COMMON + ".util.."))
             .should()
             .dependOnClassesThat(
                 resideInAnyPackage("io.replistore..")
-                    .and(resideOutsideOfPackages("io.replistore.core.util.."))),
-        Violation.dependency(CORE + ".util", "io.replistore.api"));
+                    .and(resideOutsideOfPackages(COMMON + ".util.."))),
+        Violation.dependency(COMMON + ".util", "io.replistore.api"));
   }
 
   @Test
@@ -267,11 +307,11 @@ class ArchitectureTest {
   void rocksDb_isUsedByOnePackage() {
     ARCHITECTURE.check(
         noClasses()
-            .that(resideOutsideOfPackages("io.replistore.core.storage.rocksdb.."))
+            .that(resideOutsideOfPackages(STORE + ".storage.rocksdb.."))
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("org.rocksdb.."),
-        Violation.member(CORE + ".storage", "org.rocksdb.RocksDB database;"));
+        Violation.member(STORE + ".storage", "org.rocksdb.RocksDB database;"));
   }
 
   @Test
@@ -279,12 +319,12 @@ class ArchitectureTest {
     ARCHITECTURE.check(
         noClasses()
             .that()
-            .doNotHaveFullyQualifiedName(CORE + ".memory.MemoryBudget")
+            .doNotHaveFullyQualifiedName(COMMON + ".memory.MemoryBudget")
             .should()
             .accessTargetWhere(memberOf(Runtime.class, "maxMemory")),
-        Violation.expression(CORE + ".memory", "Runtime.getRuntime().maxMemory()"),
+        Violation.expression(COMMON + ".memory", "Runtime.getRuntime().maxMemory()"),
         Violation.member(
-            CORE + ".memory",
+            COMMON + ".memory",
             "java.util.function.LongSupplier heap = Runtime.getRuntime()::maxMemory;"));
   }
 
@@ -292,18 +332,18 @@ class ArchitectureTest {
   void storages_doNotDependOnEachOther() {
     ARCHITECTURE.check(
         noClasses()
-            .that(resideInAnyPackage("io.replistore.core.storage.memory.."))
+            .that(resideInAnyPackage(STORE + ".storage.memory.."))
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage("io.replistore.core.storage.rocksdb..", "org.rocksdb.."),
-        Violation.dependency(CORE + ".storage.memory", CORE + ".storage.rocksdb"));
+            .resideInAnyPackage(STORE + ".storage.rocksdb..", "org.rocksdb.."),
+        Violation.dependency(STORE + ".storage.memory", STORE + ".storage.rocksdb"));
     ARCHITECTURE.check(
         noClasses()
-            .that(resideInAnyPackage("io.replistore.core.storage.rocksdb.."))
+            .that(resideInAnyPackage(STORE + ".storage.rocksdb.."))
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage("io.replistore.core.storage.memory.."),
-        Violation.dependency(CORE + ".storage.rocksdb", CORE + ".storage.memory"));
+            .resideInAnyPackage(STORE + ".storage.memory.."),
+        Violation.dependency(STORE + ".storage.rocksdb", STORE + ".storage.memory"));
   }
 
   @Test
@@ -314,7 +354,7 @@ class ArchitectureTest {
             .dependOnClassesThat()
             .resideInAnyPackage(
                 "io.replistore.raft..", "com.alipay..", "io.netty..", "com.caucho.."),
-        Violation.dependency(CORE + ".engine", "io.replistore.raft"));
+        Violation.dependency(ENGINE, "io.replistore.raft"));
   }
 
   @Test
@@ -327,9 +367,9 @@ class ArchitectureTest {
         inClass("mvcc.LeaseTable", "System.currentTimeMillis()"),
         inClass("mvcc.DryRun", "System.currentTimeMillis()"),
         inClass("members.MemberTable", "System.currentTimeMillis()"),
-        Violation.expression(CORE + ".apply", "Math.random()"),
-        Violation.expression(CORE + ".codec", "new String(new byte[0])"),
-        Violation.expression(CORE + ".command", "\"I\".toLowerCase()"));
+        Violation.expression(STORE + ".apply", "Math.random()"),
+        Violation.expression(STORE + ".codec", "new String(new byte[0])"),
+        Violation.expression(STORE + ".command", "\"I\".toLowerCase()"));
   }
 
   @Test
@@ -344,9 +384,10 @@ class ArchitectureTest {
         inClass("mvcc.DryRun", "new java.util.Random()"),
         inClass("members.MemberTable", "new java.util.Random()"),
         inClass("mvcc.WriterBatch", "java.time.Instant.now()"),
-        Violation.expression(CORE + ".value", "new java.util.HashMap<>()"),
-        Violation.expression(CORE + ".mvcc.dedup", "new Thread()"),
-        Violation.dependency(CORE + ".apply", CORE + ".time"));
+        Violation.expression(COMMON + ".value", "new java.util.HashMap<>()"),
+        Violation.expression(STORE + ".mvcc.dedup", "new Thread()"),
+        Violation.dependency(STORE + ".apply", CORE + ".time"),
+        Violation.dependency(STORE + ".apply", COMMON + ".time"));
   }
 
   @Test
@@ -360,18 +401,18 @@ class ArchitectureTest {
 
   private static DescribedPredicate<JavaClass> decideTheState() {
     return resideInAnyPackage(
-        CORE + ".apply..",
-        CORE + ".codec..",
-        CORE + ".command..",
-        CORE + ".members..",
-        CORE + ".mvcc..",
-        CORE + ".value..");
+        STORE + ".apply..",
+        STORE + ".codec..",
+        STORE + ".command..",
+        STORE + ".members..",
+        STORE + ".mvcc..",
+        COMMON + ".value..");
   }
 
   /** Replaces the production class {@code name} with a class that evaluates {@code expression}. */
   private static Violation inClass(String name, String expression) {
     return Violation.type(
-        ARCHITECTURE.get(CORE + "." + name).getName(), "{ Object value = " + expression + "; }");
+        ARCHITECTURE.get(STORE + "." + name).getName(), "{ Object value = " + expression + "; }");
   }
 
   private boolean isAllowed(Dependency dependency) {
@@ -380,7 +421,7 @@ class ArchitectureTest {
   }
 
   private boolean isNondeterministic(JavaClass type) {
-    return type.getPackageName().startsWith("io.replistore.core.time")
+    return List.of(CORE + ".time", COMMON + ".time").contains(type.getPackageName())
         || type.isAssignableTo(Thread.class)
         || type.isAssignableTo(Executor.class)
         || type.isAssignableTo(Random.class)

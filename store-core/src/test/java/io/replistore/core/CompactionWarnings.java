@@ -21,7 +21,8 @@ public final class CompactionWarnings implements AutoCloseable {
 
   /** The tests' logging backend has no API to change a level. */
   private static int swapLevel(int level) {
-    Object logger = LoggerFactory.getLogger("io.replistore.core.frontend.CompactionWarning");
+    Object logger =
+        LoggerFactory.getLogger("io.replistore.core.internal.frontend.CompactionWarning");
     try {
       Field field = logger.getClass().getDeclaredField("currentLogLevel");
       field.setAccessible(true);

@@ -1,6 +1,6 @@
 package io.replistore.core;
 
-import io.replistore.core.util.DaemonThreadFactory;
+import io.replistore.core.internal.common.util.DaemonThreadFactory;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;

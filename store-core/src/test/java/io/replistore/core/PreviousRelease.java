@@ -3,7 +3,7 @@ package io.replistore.core;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.replistore.api.error.StorageException;
-import io.replistore.core.storage.DurableFiles;
+import io.replistore.core.internal.store.storage.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -7,7 +7,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import org.junit.jupiter.api.Test;
 
 class ViolationTest {
-  private static final String MEMORY = "io.replistore.core.memory";
+  private static final String MEMORY = "io.replistore.core.internal.common.memory";
   private static final Architecture ARCHITECTURE = new Architecture(MEMORY);
   private static final ArchRule NO_SQL =
       noClasses().should().dependOnClassesThat().resideInAPackage("java.sql");

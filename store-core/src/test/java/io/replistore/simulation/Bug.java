@@ -5,10 +5,10 @@ import static io.replistore.simulation.StorageFault.isPut;
 import static io.replistore.simulation.StorageFault.losing;
 import static io.replistore.simulation.StorageFault.writing;
 
-import io.replistore.core.codec.RecordCodec;
-import io.replistore.core.codec.RevisionCodec;
-import io.replistore.core.codec.StoreMeta;
-import io.replistore.core.storage.Table;
+import io.replistore.core.internal.store.codec.RecordCodec;
+import io.replistore.core.internal.store.codec.RevisionCodec;
+import io.replistore.core.internal.store.codec.StoreMeta;
+import io.replistore.core.internal.store.storage.Table;
 import io.replistore.simulation.ChangeList.Change;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.replistore.simulation;
 
-import io.replistore.core.storage.OrderedStorage;
-import io.replistore.core.storage.StorageBatch;
-import io.replistore.core.storage.Table;
+import io.replistore.core.internal.store.storage.OrderedStorage;
+import io.replistore.core.internal.store.storage.StorageBatch;
+import io.replistore.core.internal.store.storage.Table;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

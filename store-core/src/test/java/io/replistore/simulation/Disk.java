@@ -1,6 +1,6 @@
 package io.replistore.simulation;
 
-import io.replistore.core.storage.OrderedStorage;
+import io.replistore.core.internal.store.storage.OrderedStorage;
 import java.util.Random;
 
 /** The storage that survives a member's crash. */

@@ -1,7 +1,7 @@
 package io.replistore.simulation;
 
-import io.replistore.core.command.Command;
-import io.replistore.core.value.Outcome;
+import io.replistore.core.internal.common.value.Outcome;
+import io.replistore.core.internal.store.command.Command;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 

@@ -1,11 +1,11 @@
 package io.replistore.simulation;
 
 import io.replistore.api.lease.LeaseId;
-import io.replistore.core.apply.LeaseListener;
-import io.replistore.core.codec.ScheduleCodec;
-import io.replistore.core.command.Command.GrantedLease;
-import io.replistore.core.storage.OrderedStorage;
-import io.replistore.core.storage.Table;
+import io.replistore.core.internal.store.apply.LeaseListener;
+import io.replistore.core.internal.store.codec.ScheduleCodec;
+import io.replistore.core.internal.store.command.Command.GrantedLease;
+import io.replistore.core.internal.store.storage.OrderedStorage;
+import io.replistore.core.internal.store.storage.Table;
 import io.replistore.core.time.Ticker;
 import io.replistore.simulation.ChangeList.Change;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.replistore.simulation;
 
-import io.replistore.core.codec.LeaseCodec;
-import io.replistore.core.command.Command.GrantedLease;
+import io.replistore.core.internal.store.codec.LeaseCodec;
+import io.replistore.core.internal.store.command.Command.GrantedLease;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.replistore.simulation;
 
-import io.replistore.core.command.Command;
+import io.replistore.core.internal.store.command.Command;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.replistore.simulation;
 
-import io.replistore.core.apply.LogEntry;
-import io.replistore.core.apply.StateMachine;
-import io.replistore.core.command.Command;
-import io.replistore.core.value.Outcome;
+import io.replistore.core.internal.common.value.Outcome;
+import io.replistore.core.internal.store.apply.LogEntry;
+import io.replistore.core.internal.store.apply.StateMachine;
+import io.replistore.core.internal.store.command.Command;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;

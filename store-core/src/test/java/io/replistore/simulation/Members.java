@@ -2,10 +2,10 @@ package io.replistore.simulation;
 
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.lease.LeaseId;
-import io.replistore.core.command.Command;
-import io.replistore.core.command.Command.GrantedLease;
-import io.replistore.core.lease.Lessor;
-import io.replistore.core.value.Outcome;
+import io.replistore.core.internal.common.value.Outcome;
+import io.replistore.core.internal.store.command.Command;
+import io.replistore.core.internal.store.command.Command.GrantedLease;
+import io.replistore.core.internal.store.lease.Lessor;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

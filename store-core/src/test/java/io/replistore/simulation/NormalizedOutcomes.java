@@ -12,7 +12,7 @@ import io.replistore.api.kv.RangeResult;
 import io.replistore.api.kv.TxnResult;
 import io.replistore.api.lease.Lease;
 import io.replistore.api.lease.LeaseRevoked;
-import io.replistore.core.value.Outcome;
+import io.replistore.core.internal.common.value.Outcome;
 
 /** Normalizes outcomes by removing what differs between members. */
 final class NormalizedOutcomes {

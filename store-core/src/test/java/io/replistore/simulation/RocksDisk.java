@@ -1,9 +1,9 @@
 package io.replistore.simulation;
 
-import io.replistore.core.storage.DurableFiles;
-import io.replistore.core.storage.OrderedStorage;
-import io.replistore.core.storage.rocksdb.RocksDbOptions;
-import io.replistore.core.storage.rocksdb.RocksDbStorage;
+import io.replistore.core.internal.store.storage.DurableFiles;
+import io.replistore.core.internal.store.storage.OrderedStorage;
+import io.replistore.core.internal.store.storage.rocksdb.RocksDbOptions;
+import io.replistore.core.internal.store.storage.rocksdb.RocksDbStorage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

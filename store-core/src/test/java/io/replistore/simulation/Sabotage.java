@@ -1,10 +1,10 @@
 package io.replistore.simulation;
 
 import io.replistore.api.watch.WatchListener;
-import io.replistore.core.apply.LeaseListener;
-import io.replistore.core.apply.StateMachine;
-import io.replistore.core.storage.OrderedStorage;
-import io.replistore.core.storage.StorageSnapshot;
+import io.replistore.core.internal.store.apply.LeaseListener;
+import io.replistore.core.internal.store.apply.StateMachine;
+import io.replistore.core.internal.store.storage.OrderedStorage;
+import io.replistore.core.internal.store.storage.StorageSnapshot;
 import io.replistore.core.time.Ticker;
 import io.replistore.simulation.ChangeList.Change;
 import java.util.List;

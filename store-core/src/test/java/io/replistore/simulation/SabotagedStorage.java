@@ -1,10 +1,10 @@
 package io.replistore.simulation;
 
-import io.replistore.core.storage.OrderedStorage;
-import io.replistore.core.storage.StorageBatch;
-import io.replistore.core.storage.StorageIterator;
-import io.replistore.core.storage.StorageSnapshot;
-import io.replistore.core.storage.Table;
+import io.replistore.core.internal.store.storage.OrderedStorage;
+import io.replistore.core.internal.store.storage.StorageBatch;
+import io.replistore.core.internal.store.storage.StorageIterator;
+import io.replistore.core.internal.store.storage.StorageSnapshot;
+import io.replistore.core.internal.store.storage.Table;
 import io.replistore.simulation.ChangeList.Change;
 import java.nio.file.Path;
 import java.util.List;

@@ -10,7 +10,7 @@ import io.replistore.api.cluster.Membership;
 import io.replistore.api.cluster.MembershipListener;
 import io.replistore.api.cluster.Role;
 import io.replistore.api.cluster.Subscription;
-import io.replistore.core.engine.state.ClusterState;
+import io.replistore.core.internal.engine.state.ClusterState;
 import java.util.List;
 import java.util.Optional;
 

@@ -8,7 +8,7 @@ import io.replistore.api.lease.LeaseId;
 import io.replistore.api.watch.WatchOptions;
 import io.replistore.conformance.RandomRequests;
 import io.replistore.conformance.TxnShape;
-import io.replistore.core.command.Command;
+import io.replistore.core.internal.store.command.Command;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;

@@ -1,7 +1,7 @@
 package io.replistore.simulation;
 
 import io.replistore.api.StoreLimits;
-import io.replistore.core.lease.LessorOptions;
+import io.replistore.core.internal.store.lease.LessorOptions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.replistore.simulation;
 
-import io.replistore.core.apply.LogEntry;
-import io.replistore.core.command.Command;
+import io.replistore.core.internal.store.apply.LogEntry;
+import io.replistore.core.internal.store.command.Command;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 

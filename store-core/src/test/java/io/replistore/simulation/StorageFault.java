@@ -1,8 +1,8 @@
 package io.replistore.simulation;
 
-import io.replistore.core.storage.StorageIterator;
-import io.replistore.core.storage.StorageSnapshot;
-import io.replistore.core.storage.Table;
+import io.replistore.core.internal.store.storage.StorageIterator;
+import io.replistore.core.internal.store.storage.StorageSnapshot;
+import io.replistore.core.internal.store.storage.Table;
 import io.replistore.simulation.ChangeList.Change;
 import java.util.List;
 import java.util.function.Predicate;

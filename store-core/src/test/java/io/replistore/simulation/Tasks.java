@@ -1,6 +1,6 @@
 package io.replistore.simulation;
 
-import io.replistore.core.threads.Dispatcher;
+import io.replistore.core.internal.common.threads.Dispatcher;
 import java.util.ArrayDeque;
 import java.util.Deque;
 

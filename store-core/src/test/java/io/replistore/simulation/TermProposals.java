@@ -1,7 +1,7 @@
 package io.replistore.simulation;
 
-import io.replistore.core.command.Command;
-import io.replistore.core.lease.LeaseProposals;
+import io.replistore.core.internal.store.command.Command;
+import io.replistore.core.internal.store.lease.LeaseProposals;
 import java.util.concurrent.CompletableFuture;
 
 /** The proposals of a member's lessor during one term as leader. */

@@ -2,8 +2,8 @@ package io.replistore.raft;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.InvalidConfigException;
-import io.replistore.core.tls.Plaintext;
-import io.replistore.core.util.LocalAddresses;
+import io.replistore.core.internal.common.tls.Plaintext;
+import io.replistore.core.internal.common.util.LocalAddresses;
 import io.replistore.raft.internal.common.wire.AddressForm;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -2,8 +2,8 @@ package io.replistore.raft;
 
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.internal.MessageText;
-import io.replistore.core.members.MemberTable;
-import io.replistore.core.memory.MemoryBudget;
+import io.replistore.core.internal.common.memory.MemoryBudget;
+import io.replistore.core.internal.store.members.MemberTable;
 import io.replistore.raft.internal.common.context.CommonOptions;
 import io.replistore.raft.internal.common.wire.MemberSettings;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.replistore.raft;
 
 import io.replistore.api.error.InvalidConfigException;
-import io.replistore.core.util.HostNames;
+import io.replistore.core.internal.common.util.HostNames;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package io.replistore.raft;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.InvalidConfigException;
-import io.replistore.core.util.HostPort;
+import io.replistore.core.internal.common.util.HostPort;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

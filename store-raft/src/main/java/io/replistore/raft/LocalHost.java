@@ -2,7 +2,7 @@ package io.replistore.raft;
 
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.internal.MessageText;
-import io.replistore.core.util.LocalAddresses;
+import io.replistore.core.internal.common.util.LocalAddresses;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;

@@ -1,9 +1,9 @@
 package io.replistore.raft;
 
 import io.replistore.api.error.InvalidConfigException;
-import io.replistore.core.tls.Plaintext;
-import io.replistore.core.util.HostPort;
-import io.replistore.core.util.LocalAddresses;
+import io.replistore.core.internal.common.tls.Plaintext;
+import io.replistore.core.internal.common.util.HostPort;
+import io.replistore.core.internal.common.util.LocalAddresses;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -1,8 +1,8 @@
 package io.replistore.raft;
 
-import io.replistore.core.util.HostNames;
-import io.replistore.core.util.HostPort;
-import io.replistore.core.util.LocalAddresses;
+import io.replistore.core.internal.common.util.HostNames;
+import io.replistore.core.internal.common.util.HostPort;
+import io.replistore.core.internal.common.util.LocalAddresses;
 import io.replistore.raft.internal.common.wire.AddressForm;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -2,9 +2,9 @@ package io.replistore.raft;
 
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.internal.ApplicationFailures;
-import io.replistore.core.tls.KeyStoreFiles;
-import io.replistore.core.tls.PemFiles;
-import io.replistore.core.tls.WatchedFiles;
+import io.replistore.core.internal.common.tls.KeyStoreFiles;
+import io.replistore.core.internal.common.tls.PemFiles;
+import io.replistore.core.internal.common.tls.WatchedFiles;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.Objects;

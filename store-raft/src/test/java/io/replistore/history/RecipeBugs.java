@@ -10,7 +10,7 @@ import io.replistore.api.kv.Compare;
 import io.replistore.api.stm.Isolation;
 import io.replistore.api.stm.Stm;
 import io.replistore.api.stm.StmAction;
-import io.replistore.core.recipes.Proxies;
+import io.replistore.core.internal.recipes.Proxies;
 import io.replistore.history.traffic.Endpoint;
 import io.replistore.history.traffic.ForwardingEndpoint;
 import java.util.List;

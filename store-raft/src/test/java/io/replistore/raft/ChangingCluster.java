@@ -7,7 +7,7 @@ import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.Membership;
 import io.replistore.api.cluster.Role;
-import io.replistore.core.storage.DurableFiles;
+import io.replistore.core.internal.store.storage.DurableFiles;
 import io.replistore.raft.internal.RaftMember;
 import io.replistore.raft.internal.common.context.PauseGate;
 import io.replistore.raft.internal.io.MemberEnvironment;

@@ -2,7 +2,7 @@ package io.replistore.raft;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.StoreLimits;
-import io.replistore.core.recipes.Proxies;
+import io.replistore.core.internal.recipes.Proxies;
 import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package io.replistore.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.core.NeedsSockets;
-import io.replistore.core.util.HostPort;
+import io.replistore.core.internal.common.util.HostPort;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;

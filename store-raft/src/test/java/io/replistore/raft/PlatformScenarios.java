@@ -6,7 +6,7 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.cluster.StoreMetrics;
 import io.replistore.api.error.DataDirectoryInUseException;
-import io.replistore.core.storage.DurableFiles;
+import io.replistore.core.internal.store.storage.DurableFiles;
 import java.io.BufferedReader;
 import java.io.FileInputStream;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.replistore.raft;
 
-import io.replistore.core.util.HostPort;
+import io.replistore.core.internal.common.util.HostPort;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.MajorityAliveException;
 import io.replistore.core.NeedsSockets;
-import io.replistore.core.util.HostPort;
+import io.replistore.core.internal.common.util.HostPort;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

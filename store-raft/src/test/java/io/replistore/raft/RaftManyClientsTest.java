@@ -1,9 +1,9 @@
 package io.replistore.raft;
 
 import io.replistore.api.ReplicatedStore;
-import io.replistore.core.recipes.barrier.BarrierContract;
-import io.replistore.core.recipes.number.CounterContract;
-import io.replistore.core.recipes.queue.QueueContract;
+import io.replistore.core.internal.recipes.barrier.BarrierContract;
+import io.replistore.core.internal.recipes.number.CounterContract;
+import io.replistore.core.internal.recipes.queue.QueueContract;
 import io.replistore.raft.testing.TestCluster;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;

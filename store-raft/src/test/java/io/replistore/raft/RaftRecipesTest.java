@@ -1,16 +1,16 @@
 package io.replistore.raft;
 
 import io.replistore.api.ReplicatedStore;
-import io.replistore.core.recipes.KeyTtlContract;
-import io.replistore.core.recipes.SteppedDeleteContract;
-import io.replistore.core.recipes.admin.AdminContract;
-import io.replistore.core.recipes.election.ElectionContract;
-import io.replistore.core.recipes.ephemeral.EphemeralKeyContract;
-import io.replistore.core.recipes.job.JobContract;
-import io.replistore.core.recipes.lock.LockContract;
-import io.replistore.core.recipes.lock.ReadWriteLockContract;
-import io.replistore.core.recipes.lock.SemaphoreContract;
-import io.replistore.core.recipes.partition.PartitionContract;
+import io.replistore.core.internal.recipes.KeyTtlContract;
+import io.replistore.core.internal.recipes.SteppedDeleteContract;
+import io.replistore.core.internal.recipes.admin.AdminContract;
+import io.replistore.core.internal.recipes.election.ElectionContract;
+import io.replistore.core.internal.recipes.ephemeral.EphemeralKeyContract;
+import io.replistore.core.internal.recipes.job.JobContract;
+import io.replistore.core.internal.recipes.lock.LockContract;
+import io.replistore.core.internal.recipes.lock.ReadWriteLockContract;
+import io.replistore.core.internal.recipes.lock.SemaphoreContract;
+import io.replistore.core.internal.recipes.partition.PartitionContract;
 import io.replistore.raft.testing.TestCluster;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;

@@ -17,7 +17,7 @@ import io.replistore.api.cluster.StoreMetrics;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.core.Backup;
 import io.replistore.core.BackupFolder;
-import io.replistore.core.backup.BackupName;
+import io.replistore.core.internal.store.backup.BackupName;
 import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
 import java.io.IOException;

@@ -14,7 +14,7 @@ import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.kv.PutResult;
 import io.replistore.api.lease.Lease;
 import io.replistore.core.NeedsSockets;
-import io.replistore.core.storage.DurableFiles;
+import io.replistore.core.internal.store.storage.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -18,7 +18,7 @@ import io.replistore.api.kv.PutOptions;
 import io.replistore.api.kv.PutResult;
 import io.replistore.api.maintenance.AutoCompaction;
 import io.replistore.core.InMemoryStore;
-import io.replistore.core.mvcc.dedup.OutcomeTable;
+import io.replistore.core.internal.store.mvcc.dedup.OutcomeTable;
 import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
 import java.time.Duration;

@@ -1,5 +1,7 @@
 package io.replistore.core.time;
 
+import io.replistore.core.internal.common.util.Nanos;
+import io.replistore.core.internal.common.util.Upkeep;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

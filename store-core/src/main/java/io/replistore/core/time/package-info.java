@@ -1,7 +1,4 @@
-/**
- * The clock of a store, either the system clock or a manual one for tests, and the timers built on
- * it.
- */
+/** The clock of a store, and a manual clock for tests. */
 @NullMarked
 package io.replistore.core.time;
 

@@ -6,8 +6,8 @@ import io.replistore.api.kv.DeleteOptions;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.lease.LeaseId;
-import io.replistore.core.apply.LogEntry;
-import io.replistore.core.command.Command;
+import io.replistore.core.internal.store.apply.LogEntry;
+import io.replistore.core.internal.store.command.Command;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -2,12 +2,12 @@ package io.replistore.core.crash;
 
 import io.replistore.api.StoreLimits;
 import io.replistore.api.cluster.MemberId;
-import io.replistore.core.apply.LeaseListener;
-import io.replistore.core.apply.LogEntry;
-import io.replistore.core.engine.state.LocalState;
-import io.replistore.core.storage.OrderedStorage;
-import io.replistore.core.threads.Dispatcher;
-import io.replistore.core.threads.StateThreads;
+import io.replistore.core.internal.common.threads.Dispatcher;
+import io.replistore.core.internal.common.threads.StateThreads;
+import io.replistore.core.internal.engine.state.LocalState;
+import io.replistore.core.internal.store.apply.LeaseListener;
+import io.replistore.core.internal.store.apply.LogEntry;
+import io.replistore.core.internal.store.storage.OrderedStorage;
 import io.replistore.core.time.ManualTicker;
 import java.util.List;
 import java.util.concurrent.Executor;

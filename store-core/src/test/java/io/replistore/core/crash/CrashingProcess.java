@@ -2,9 +2,9 @@ package io.replistore.core.crash;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.replistore.core.engine.state.LocalState;
-import io.replistore.core.storage.rocksdb.RocksDbOptions;
-import io.replistore.core.storage.rocksdb.RocksDbStorage;
+import io.replistore.core.internal.engine.state.LocalState;
+import io.replistore.core.internal.store.storage.rocksdb.RocksDbOptions;
+import io.replistore.core.internal.store.storage.rocksdb.RocksDbStorage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

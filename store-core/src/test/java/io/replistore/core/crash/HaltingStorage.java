@@ -18,10 +18,10 @@ import static io.replistore.core.crash.CrashPoint.DURING_RESTORE;
 import static io.replistore.core.crash.CrashPoint.IN_A_BATCH;
 import static io.replistore.core.crash.CrashPoint.IN_A_COMPACTION_BATCH;
 
-import io.replistore.core.storage.OrderedStorage;
-import io.replistore.core.storage.StorageBatch;
-import io.replistore.core.storage.StorageSnapshot;
-import io.replistore.core.storage.Table;
+import io.replistore.core.internal.store.storage.OrderedStorage;
+import io.replistore.core.internal.store.storage.StorageBatch;
+import io.replistore.core.internal.store.storage.StorageSnapshot;
+import io.replistore.core.internal.store.storage.Table;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 

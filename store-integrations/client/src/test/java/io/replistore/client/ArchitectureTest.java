@@ -24,7 +24,7 @@ class ArchitectureTest {
             .dependOnClassesThat(
                 resideInAnyPackage("io.replistore.core..")
                     .and(Architecture.sharedWithClient().negate())),
-        Violation.member(INTERNAL, "io.replistore.core.engine.StoreEngine engine;"));
+        Violation.member(INTERNAL, "io.replistore.core.internal.engine.StoreEngine engine;"));
   }
 
   @Test

@@ -8,7 +8,7 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.kv.RangeOptions;
 import io.replistore.api.kv.RangeResult;
 import io.replistore.core.NeedsSockets;
-import io.replistore.core.recipes.Proxies;
+import io.replistore.core.internal.recipes.Proxies;
 import io.replistore.history.Check;
 import io.replistore.history.History.MemberEnd;
 import io.replistore.history.HistoryChecker;

@@ -3,7 +3,7 @@ package io.replistore.client;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.StoreLimits;
 import io.replistore.conformance.ConformanceSuite;
-import io.replistore.core.recipes.Proxies;
+import io.replistore.core.internal.recipes.Proxies;
 import java.time.Duration;
 import java.util.List;
 

@@ -3,7 +3,7 @@ package io.replistore.client;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.replistore.api.StoreLimits;
-import io.replistore.core.storage.DurableFiles;
+import io.replistore.core.internal.store.storage.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

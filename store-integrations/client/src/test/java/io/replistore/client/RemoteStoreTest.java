@@ -29,7 +29,7 @@ import io.replistore.api.watch.WatchSignal;
 import io.replistore.api.watch.Watcher;
 import io.replistore.core.FaultyProxy;
 import io.replistore.core.NeedsSockets;
-import io.replistore.core.util.Closer;
+import io.replistore.core.internal.common.util.Closer;
 import java.net.ConnectException;
 import java.time.Duration;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.replistore.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.core.LoopbackPorts;
-import io.replistore.core.memory.MemoryBudget.Row;
+import io.replistore.core.internal.common.memory.MemoryBudget.Row;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -13,7 +13,7 @@ import io.replistore.api.error.MemoryExhaustedException;
 import io.replistore.api.watch.Watches;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.NeedsSockets;
-import io.replistore.core.recipes.view.RangeView;
+import io.replistore.core.internal.recipes.view.RangeView;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

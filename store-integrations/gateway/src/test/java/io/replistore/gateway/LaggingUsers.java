@@ -9,7 +9,7 @@ import io.replistore.api.lease.AsyncLeases;
 import io.replistore.api.view.LiveView;
 import io.replistore.api.view.ViewSnapshot;
 import io.replistore.api.watch.Watches;
-import io.replistore.core.recipes.Proxies;
+import io.replistore.core.internal.recipes.Proxies;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -12,7 +12,7 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.core.Backup;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.Releases;
-import io.replistore.core.recipes.Proxies;
+import io.replistore.core.internal.recipes.Proxies;
 import io.replistore.gateway.shaded.etcd.AuthPb.AuthUserListRequest;
 import io.replistore.gateway.shaded.etcd.ClusterGrpc;
 import io.replistore.gateway.shaded.etcd.ClusterPb;

@@ -8,7 +8,7 @@ import io.replistore.api.cluster.Cluster;
 import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.core.NeedsSockets;
-import io.replistore.core.recipes.Proxies;
+import io.replistore.core.internal.recipes.Proxies;
 import io.replistore.gateway.shaded.etcd.ClusterGrpc;
 import io.replistore.gateway.shaded.etcd.ClusterPb.MemberRemoveRequest;
 import io.replistore.gateway.shaded.etcd.KVGrpc;

@@ -9,7 +9,7 @@ import io.replistore.api.watch.WatchListener;
 import io.replistore.api.watch.WatchOptions;
 import io.replistore.api.watch.Watcher;
 import io.replistore.api.watch.Watches;
-import io.replistore.core.recipes.Proxies;
+import io.replistore.core.internal.recipes.Proxies;
 import java.util.function.UnaryOperator;
 
 /** Lets a test intercept the opening of a watcher. */

@@ -10,7 +10,7 @@ import io.replistore.api.error.NoLeaderException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.lease.Leases;
 import io.replistore.core.InMemoryStore;
-import io.replistore.core.recipes.Proxies;
+import io.replistore.core.internal.recipes.Proxies;
 import io.replistore.core.time.ManualTicker;
 import java.lang.reflect.Method;
 import java.time.Clock;

@@ -1,6 +1,6 @@
 package io.replistore.simulator;
 
-import io.replistore.core.storage.DurableFiles;
+import io.replistore.core.internal.store.storage.DurableFiles;
 import io.replistore.simulator.device.Drive;
 import io.replistore.simulator.device.World;
 import io.replistore.simulator.runtime.CodeHooks;

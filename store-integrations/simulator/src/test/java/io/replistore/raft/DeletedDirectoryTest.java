@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.replistore.api.error.StorageException;
 import io.replistore.core.Backup;
 import io.replistore.core.NeedsProcesses;
-import io.replistore.core.storage.DurableFiles;
+import io.replistore.core.internal.store.storage.DurableFiles;
 import io.replistore.raft.internal.io.disk.KeptData;
 import io.replistore.simulator.Simulated;
 import io.replistore.simulator.SimulatedCluster;

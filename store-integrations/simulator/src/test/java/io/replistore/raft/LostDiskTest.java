@@ -8,7 +8,7 @@ import io.replistore.api.cluster.Role;
 import io.replistore.api.error.MemberRemovedException;
 import io.replistore.api.error.NoLeaderException;
 import io.replistore.core.NeedsProcesses;
-import io.replistore.core.storage.DurableFiles;
+import io.replistore.core.internal.store.storage.DurableFiles;
 import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
 import io.replistore.simulator.Simulated;

@@ -12,7 +12,7 @@ import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.core.NeedsProcesses;
 import io.replistore.core.PreviousRelease;
-import io.replistore.core.storage.DurableFiles;
+import io.replistore.core.internal.store.storage.DurableFiles;
 import io.replistore.simulator.Simulated;
 import io.replistore.simulator.Simulation;
 import java.io.IOException;

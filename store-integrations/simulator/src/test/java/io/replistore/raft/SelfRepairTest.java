@@ -27,7 +27,7 @@ import io.replistore.api.topic.TopicStart;
 import io.replistore.api.view.LiveView;
 import io.replistore.api.watch.WatchSignal;
 import io.replistore.core.NeedsProcesses;
-import io.replistore.core.storage.DurableFiles;
+import io.replistore.core.internal.store.storage.DurableFiles;
 import io.replistore.simulator.Simulated;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.replistore.spring;
 
-import io.replistore.core.recipes.job.ownership.FencedRun;
+import io.replistore.core.internal.recipes.job.ownership.FencedRun;
 import java.time.Instant;
 import java.util.Optional;
 

@@ -16,7 +16,7 @@ import io.replistore.core.InMemoryStore;
 import io.replistore.core.LoopbackPorts;
 import io.replistore.core.NeedsSockets;
 import io.replistore.core.PreviousRelease;
-import io.replistore.core.recipes.Proxies;
+import io.replistore.core.internal.recipes.Proxies;
 import io.replistore.raft.RaftStore;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.spring.internal.actuator.MembershipOperations;

@@ -2,8 +2,8 @@ package io.replistore.raft.internal;
 
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.core.BackupFolder;
-import io.replistore.core.settings.Settings;
-import io.replistore.core.util.HostPort;
+import io.replistore.core.internal.common.settings.Settings;
+import io.replistore.core.internal.common.util.HostPort;
 import io.replistore.raft.Discovery;
 import io.replistore.raft.TlsConfig;
 import java.nio.file.Path;

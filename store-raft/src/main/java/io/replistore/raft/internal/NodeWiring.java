@@ -3,7 +3,7 @@ package io.replistore.raft.internal;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.InternalErrorException;
 import io.replistore.api.error.StoreException;
-import io.replistore.core.engine.state.LocalState;
+import io.replistore.core.internal.engine.state.LocalState;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.identity.ClusterIdGuard;
 import io.replistore.raft.internal.control.ControlPlane;

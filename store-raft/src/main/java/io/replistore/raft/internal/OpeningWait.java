@@ -1,6 +1,6 @@
 package io.replistore.raft.internal;
 
-import io.replistore.core.time.Deadline;
+import io.replistore.core.internal.common.time.Deadline;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.common.lifecycle.Lifecycle;
 import io.replistore.raft.internal.common.peers.LeaderSearch;

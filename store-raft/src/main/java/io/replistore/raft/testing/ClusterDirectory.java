@@ -2,7 +2,7 @@ package io.replistore.raft.testing;
 
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.StorageException;
-import io.replistore.core.storage.DurableFiles;
+import io.replistore.core.internal.store.storage.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.StoreStatus;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.maintenance.StoreHash;
-import io.replistore.core.time.Deadline;
+import io.replistore.core.internal.common.time.Deadline;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

@@ -4,7 +4,7 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.Role;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.InvalidConfigException;
-import io.replistore.core.memory.MemoryBudget;
+import io.replistore.core.internal.common.memory.MemoryBudget;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.io.memory.MemoryDisk;
 import io.replistore.raft.internal.io.transport.inprocess.InProcessNetwork;

@@ -4,7 +4,7 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.StoreStatus;
 import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreClosedException;
-import io.replistore.core.storage.DurableFiles;
+import io.replistore.core.internal.store.storage.DurableFiles;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.RaftMember;
 import io.replistore.raft.internal.common.context.PauseGate;

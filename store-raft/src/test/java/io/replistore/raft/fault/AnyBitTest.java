@@ -10,7 +10,7 @@ import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnsupportedFormatException;
 import io.replistore.core.NeedsManySeeds;
-import io.replistore.core.storage.DurableFiles;
+import io.replistore.core.internal.store.storage.DurableFiles;
 import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
 import java.io.IOException;

@@ -7,7 +7,7 @@ import io.replistore.api.lease.Lease;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.api.lease.LeaseStatus;
 import io.replistore.api.lease.Leases;
-import io.replistore.core.recipes.Proxies;
+import io.replistore.core.internal.recipes.Proxies;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.kv.GetResult;
 import io.replistore.core.OwnThread;
-import io.replistore.core.members.Incarnation;
+import io.replistore.core.internal.store.members.Incarnation;
 import io.replistore.raft.ChangingCluster;
 import io.replistore.raft.internal.io.jraft.PeerIds;
 import io.replistore.raft.shaded.alipay.sofa.jraft.ReplicatorGroup;

@@ -2,7 +2,7 @@ package io.replistore.raft.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.replistore.core.recipes.Proxies;
+import io.replistore.core.internal.recipes.Proxies;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.common.context.PauseGate;
 import io.replistore.raft.internal.io.MemberEnvironment;

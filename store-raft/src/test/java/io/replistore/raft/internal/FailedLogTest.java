@@ -3,7 +3,7 @@ package io.replistore.raft.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.replistore.core.recipes.Proxies;
+import io.replistore.core.internal.recipes.Proxies;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.common.context.PauseGate;
 import io.replistore.raft.internal.io.MemberEnvironment;

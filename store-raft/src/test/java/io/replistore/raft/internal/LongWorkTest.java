@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
-import io.replistore.core.mvcc.ObservedCompaction;
-import io.replistore.core.recipes.Proxies;
-import io.replistore.core.storage.OrderedStorage;
+import io.replistore.core.internal.recipes.Proxies;
+import io.replistore.core.internal.store.mvcc.ObservedCompaction;
+import io.replistore.core.internal.store.storage.OrderedStorage;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.common.context.PauseGate;
 import io.replistore.raft.internal.data.snapshot.SnapshotCounts;

@@ -3,8 +3,8 @@ package io.replistore.raft.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.replistore.core.threads.ScopedTicker;
-import io.replistore.core.time.SystemTicker;
+import io.replistore.core.internal.common.threads.ScopedTicker;
+import io.replistore.core.internal.common.time.SystemTicker;
 import io.replistore.raft.internal.common.context.PauseGate;
 import io.replistore.raft.internal.io.jraft.timer.NoHeartbeats;
 import io.replistore.raft.internal.io.jraft.timer.RaftTimers;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.error.StoreException;
-import io.replistore.core.value.Outcome;
+import io.replistore.core.internal.common.value.Outcome;
 import io.replistore.raft.ChangingCluster;
 import io.replistore.raft.internal.common.context.RaftPort;
 import io.replistore.raft.internal.io.jraft.JRaftNode;

@@ -2,8 +2,8 @@ package io.replistore.raft.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.replistore.core.recipes.Proxies;
-import io.replistore.core.storage.DurableFiles;
+import io.replistore.core.internal.recipes.Proxies;
+import io.replistore.core.internal.store.storage.DurableFiles;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.common.context.PauseGate;
 import io.replistore.raft.internal.io.MemberEnvironment;

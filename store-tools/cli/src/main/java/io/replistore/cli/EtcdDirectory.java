@@ -2,7 +2,7 @@ package io.replistore.cli;
 
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.StorageException;
-import io.replistore.core.storage.EtcdMarker;
+import io.replistore.core.internal.store.storage.EtcdMarker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

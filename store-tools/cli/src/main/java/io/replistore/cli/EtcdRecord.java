@@ -4,7 +4,7 @@ import static io.replistore.cli.MalformedException.check;
 
 import io.replistore.api.Bytes;
 import io.replistore.cli.BoltReader.Extent;
-import io.replistore.core.backup.format.KeyVersion;
+import io.replistore.core.internal.store.backup.format.KeyVersion;
 import java.nio.ByteBuffer;
 
 /**

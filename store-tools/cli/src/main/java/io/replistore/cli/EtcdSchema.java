@@ -3,8 +3,8 @@ package io.replistore.cli;
 import static io.replistore.cli.MalformedException.check;
 
 import io.replistore.api.Bytes;
-import io.replistore.core.backup.format.BackedUpLease;
-import io.replistore.core.backup.format.KeyVersion;
+import io.replistore.core.internal.store.backup.format.BackedUpLease;
+import io.replistore.core.internal.store.backup.format.KeyVersion;
 import java.nio.ByteBuffer;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package io.replistore.cli;
 
 import io.replistore.api.Bytes;
-import io.replistore.core.backup.format.BackedUpLease;
-import io.replistore.core.backup.format.KeyVersion;
+import io.replistore.core.internal.store.backup.format.BackedUpLease;
+import io.replistore.core.internal.store.backup.format.KeyVersion;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;

@@ -1,6 +1,6 @@
 package io.replistore.server;
 
-import io.replistore.core.storage.EtcdMarker;
+import io.replistore.core.internal.store.storage.EtcdMarker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.replistore.server;
 
-import io.replistore.core.util.HostPort;
+import io.replistore.core.internal.common.util.HostPort;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.replistore.client.internal;
 
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.client.ClientTls;
-import io.replistore.core.settings.Options;
-import io.replistore.core.settings.Settings;
-import io.replistore.core.settings.Typos;
+import io.replistore.core.internal.common.settings.Options;
+import io.replistore.core.internal.common.settings.Settings;
+import io.replistore.core.internal.common.settings.Typos;
 import java.nio.file.Path;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;

@@ -3,7 +3,7 @@ package io.replistore.client.internal;
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
-import io.replistore.core.value.RangePage;
+import io.replistore.core.internal.common.value.RangePage;
 import java.math.BigInteger;
 import java.util.ArrayDeque;
 import java.util.Arrays;

@@ -2,11 +2,11 @@ package io.replistore.client.internal;
 
 import io.replistore.api.cluster.TimingListener.Operation;
 import io.replistore.client.internal.transport.Loop;
-import io.replistore.core.frontend.BlockingCalls;
-import io.replistore.core.frontend.Callbacks;
-import io.replistore.core.frontend.LatencyRecorder;
-import io.replistore.core.recipes.request.BlockingWaits;
-import io.replistore.core.time.Deadline;
+import io.replistore.core.internal.common.time.Deadline;
+import io.replistore.core.internal.frontend.BlockingCalls;
+import io.replistore.core.internal.frontend.Callbacks;
+import io.replistore.core.internal.frontend.LatencyRecorder;
+import io.replistore.core.internal.recipes.runtime.BlockingWaits;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

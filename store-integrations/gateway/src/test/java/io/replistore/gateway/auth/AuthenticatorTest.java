@@ -10,7 +10,7 @@ import io.replistore.api.error.MemoryExhaustedException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.InMemoryStore;
-import io.replistore.core.recipes.view.RangeView;
+import io.replistore.core.internal.recipes.view.RangeView;
 import io.replistore.core.time.ManualTicker;
 import io.replistore.gateway.GatewayAuth;
 import java.time.Duration;

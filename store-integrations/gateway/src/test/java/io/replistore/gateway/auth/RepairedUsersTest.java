@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
-import io.replistore.core.engine.RepairableStore;
+import io.replistore.core.internal.engine.RepairableStore;
 import io.replistore.gateway.GatewayAuth;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

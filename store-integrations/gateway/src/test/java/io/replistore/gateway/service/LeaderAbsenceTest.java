@@ -10,7 +10,7 @@ import io.replistore.api.cluster.LeadershipListener;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.core.InMemoryStore;
-import io.replistore.core.recipes.Proxies;
+import io.replistore.core.internal.recipes.Proxies;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.replistore.api.cluster.Cluster;
 import io.replistore.api.internal.ExtensionNames;
 import io.replistore.api.internal.MemberExtensions;
-import io.replistore.core.recipes.Proxies;
+import io.replistore.core.internal.recipes.Proxies;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 

@@ -7,7 +7,7 @@ import io.replistore.api.AsyncStore;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.NeedsProcesses;
-import io.replistore.core.recipes.Proxies;
+import io.replistore.core.internal.recipes.Proxies;
 import io.replistore.gateway.service.flow.ConnectionResources;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -25,7 +25,7 @@ public final class ApiHooks {
 
   @Hook(
       value = BEFORE,
-      type = "io.replistore.core.engine.request.RequestProposer",
+      type = "io.replistore.core.internal.engine.request.RequestProposer",
       anyArguments = true)
   public static void propose() {
     HAS_PROPOSED.set(true);

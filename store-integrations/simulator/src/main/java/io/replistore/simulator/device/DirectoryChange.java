@@ -2,7 +2,7 @@ package io.replistore.simulator.device;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
-import io.replistore.core.storage.DurableFiles;
+import io.replistore.core.internal.store.storage.DurableFiles;
 import io.replistore.simulator.device.FileNode.Place;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -7,8 +7,8 @@ import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.InternalErrorException;
 import io.replistore.api.error.MemberRemovedException;
 import io.replistore.api.error.StoreException;
-import io.replistore.core.members.MemberChange;
-import io.replistore.core.members.MemberTable;
+import io.replistore.core.internal.store.members.MemberChange;
+import io.replistore.core.internal.store.members.MemberTable;
 import io.replistore.raft.internal.io.jraft.GuardedNode;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogEntry;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
@@ -190,7 +190,7 @@ public final class InvariantHooks {
   }
 
   /** Only a committed removal lets a member stop. A request for one may have been rejected. */
-  @Hook(value = BEFORE, type = "io.replistore.core.members.MemberTableHolder")
+  @Hook(value = BEFORE, type = "io.replistore.core.internal.store.members.MemberTableHolder")
   public static void publish(Object holder, MemberTable committed) {
     if (Task.active() != null) {
       Set<String> removals = World.current().removals();

@@ -1,6 +1,6 @@
 package io.replistore.simulator.device;
 
-import io.replistore.core.util.DaemonThreadFactory;
+import io.replistore.core.internal.common.util.DaemonThreadFactory;
 import io.replistore.raft.internal.io.transport.ConnectFailure;
 import io.replistore.raft.internal.io.transport.ConnectionListener;
 import io.replistore.raft.internal.io.transport.LocalMember;

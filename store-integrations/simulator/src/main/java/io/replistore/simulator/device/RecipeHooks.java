@@ -6,8 +6,8 @@ import static io.replistore.simulator.runtime.Hook.Kind.BEFORE;
 import io.replistore.api.coordination.Claim;
 import io.replistore.api.coordination.Leadership;
 import io.replistore.api.coordination.LossReason;
-import io.replistore.core.recipes.lock.LockHandle;
-import io.replistore.core.recipes.session.SessionLease;
+import io.replistore.core.internal.recipes.lock.LockHandle;
+import io.replistore.core.internal.recipes.session.SessionLease;
 import io.replistore.simulator.runtime.CodeHooks;
 import io.replistore.simulator.runtime.Hook;
 import io.replistore.simulator.runtime.Task;
@@ -16,10 +16,10 @@ import java.util.function.BiConsumer;
 
 /** Observes sessions and what they hold, for the timeline and for faults that aim at holders. */
 public final class RecipeHooks {
-  private static final String HANDLE = "io.replistore.core.recipes.lock.LockHandle";
-  private static final String ACQUISITION = "io.replistore.core.recipes.lock.Acquisition";
-  private static final String CLAIM = "io.replistore.core.recipes.queue.StoreClaim";
-  private static final String SESSION = "io.replistore.core.recipes.session.SessionLease";
+  private static final String HANDLE = "io.replistore.core.internal.recipes.lock.LockHandle";
+  private static final String ACQUISITION = "io.replistore.core.internal.recipes.lock.Acquisition";
+  private static final String CLAIM = "io.replistore.core.internal.recipes.queue.StoreClaim";
+  private static final String SESSION = "io.replistore.core.internal.recipes.session.SessionLease";
 
   private RecipeHooks() {}
 

@@ -4,7 +4,7 @@ import static io.replistore.simulator.runtime.Hook.Kind.AFTER;
 import static io.replistore.simulator.runtime.Hook.Kind.BEFORE;
 import static io.replistore.simulator.runtime.Hook.Kind.INSTEAD;
 
-import io.replistore.core.storage.Table;
+import io.replistore.core.internal.store.storage.Table;
 import io.replistore.simulator.runtime.Hook;
 import io.replistore.simulator.runtime.SystemHooks;
 import java.nio.charset.StandardCharsets;
@@ -148,7 +148,7 @@ public final class RocksHooks {
   }
 
   /** RocksDB's own merges must stay off, so the pause applies to their replacement. */
-  @Hook(value = BEFORE, type = "io.replistore.core.storage.rocksdb.RocksDatabase")
+  @Hook(value = BEFORE, type = "io.replistore.core.internal.store.storage.rocksdb.RocksDatabase")
   public static boolean pauseMerges(Object database, Table table, boolean pauses) {
     if (SystemHooks.disk() instanceof Drive drive) {
       drive.pausedMerges().put(table.familyName(), pauses);

@@ -3,7 +3,7 @@ package io.replistore.simulator.device;
 import static io.replistore.simulator.runtime.Hook.Kind.AFTER;
 import static io.replistore.simulator.runtime.Hook.Kind.BEFORE;
 
-import io.replistore.core.util.ThreadFailures;
+import io.replistore.core.internal.common.util.ThreadFailures;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.io.transport.Network;
 import io.replistore.raft.shaded.lang.NonRejectingPool;

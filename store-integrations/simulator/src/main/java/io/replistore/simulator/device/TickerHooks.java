@@ -10,7 +10,7 @@ import io.replistore.simulator.runtime.Task;
 
 /** Keeps a store on the clock of its process when a thread of the test calls it directly. */
 public final class TickerHooks {
-  private static final String TICKER = "io.replistore.core.time.SystemTicker";
+  private static final String TICKER = "io.replistore.core.internal.common.time.SystemTicker";
 
   private TickerHooks() {}
 

@@ -180,7 +180,7 @@ public final class FailureHooks {
     }
   }
 
-  @Hook(value = BEFORE, type = "io.replistore.core.engine.StoreEngine")
+  @Hook(value = BEFORE, type = "io.replistore.core.internal.engine.StoreEngine")
   public static void close(Object store) {
     Task me = Task.active();
     if (me != null) {

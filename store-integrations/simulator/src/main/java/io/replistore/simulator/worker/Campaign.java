@@ -2,7 +2,7 @@ package io.replistore.simulator.worker;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.error.InvalidConfigException;
-import io.replistore.core.time.Deadline;
+import io.replistore.core.internal.common.time.Deadline;
 import io.replistore.simulator.device.Tally;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.replistore.simulator.worker;
 
-import io.replistore.core.time.Deadline;
+import io.replistore.core.internal.common.time.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -3,8 +3,8 @@ package io.replistore.simulator.worker;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectUniqueId;
 
-import io.replistore.core.storage.DurableFiles;
-import io.replistore.core.storage.rocksdb.NativeLibrary;
+import io.replistore.core.internal.store.storage.DurableFiles;
+import io.replistore.core.internal.store.storage.rocksdb.NativeLibrary;
 import io.replistore.simulator.agent.Agent;
 import io.replistore.simulator.device.World;
 import io.replistore.simulator.runtime.LostFailures.Lost;

@@ -2,7 +2,7 @@ package io.replistore.simulator.worker;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.replistore.core.storage.DurableFiles;
+import io.replistore.core.internal.store.storage.DurableFiles;
 import io.replistore.simulator.device.Tally;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.MemberHealth.Condition;
 import io.replistore.core.NeedsProcesses;
-import io.replistore.core.members.Incarnation;
+import io.replistore.core.internal.store.members.Incarnation;
 import io.replistore.raft.ChangingCluster;
 import io.replistore.raft.internal.io.jraft.GuardedNode;
 import io.replistore.raft.internal.io.jraft.PeerIds;

@@ -14,7 +14,7 @@ import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.TooManyParticipantsException;
 import io.replistore.api.error.UnavailableException;
-import io.replistore.core.value.Outcome;
+import io.replistore.core.internal.common.value.Outcome;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.Simulation;
 import java.time.Duration;

@@ -7,8 +7,8 @@ import io.replistore.api.Revision;
 import io.replistore.api.admin.ConfigChange;
 import io.replistore.api.config.ConfigReader;
 import io.replistore.api.config.ConfigView;
-import io.replistore.core.recipes.config.StartedVersions;
-import io.replistore.core.recipes.config.StoreConfig;
+import io.replistore.core.internal.recipes.config.StartedVersions;
+import io.replistore.core.internal.recipes.config.StoreConfig;
 import io.replistore.simulator.SimulatedMember;
 import java.util.List;
 

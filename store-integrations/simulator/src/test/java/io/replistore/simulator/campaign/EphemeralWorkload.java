@@ -7,7 +7,7 @@ import io.replistore.api.coordination.EphemeralKey;
 import io.replistore.api.error.KeyExistsException;
 import io.replistore.api.registry.Registration.State;
 import io.replistore.api.registry.RegistrationOptions;
-import io.replistore.core.value.Outcome;
+import io.replistore.core.internal.common.value.Outcome;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.SimulatedProcess;
 import io.replistore.simulator.Simulation;

@@ -13,7 +13,7 @@ import io.replistore.api.coordination.ScheduledJob;
 import io.replistore.api.error.NoSpaceException;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.NeedsProcesses;
-import io.replistore.core.recipes.session.RecipeKind;
+import io.replistore.core.internal.recipes.session.RecipeKind;
 import io.replistore.simulator.Simulated;
 import io.replistore.simulator.Simulation;
 import java.time.Duration;

@@ -1,16 +1,16 @@
 package io.replistore.simulator.campaign;
 
 import io.replistore.api.Bytes;
-import io.replistore.core.codec.IndexEntry;
-import io.replistore.core.codec.LeaseCodec;
-import io.replistore.core.codec.ScheduleCodec;
-import io.replistore.core.codec.ScheduleCodec.Clock;
-import io.replistore.core.codec.ScheduleCodec.Due;
-import io.replistore.core.mvcc.LeaseTable;
-import io.replistore.core.mvcc.ReadView;
-import io.replistore.core.mvcc.StoredLeases;
-import io.replistore.core.storage.StorageIterator;
-import io.replistore.core.storage.Table;
+import io.replistore.core.internal.store.codec.IndexEntry;
+import io.replistore.core.internal.store.codec.LeaseCodec;
+import io.replistore.core.internal.store.codec.ScheduleCodec;
+import io.replistore.core.internal.store.codec.ScheduleCodec.Clock;
+import io.replistore.core.internal.store.codec.ScheduleCodec.Due;
+import io.replistore.core.internal.store.mvcc.LeaseTable;
+import io.replistore.core.internal.store.mvcc.ReadView;
+import io.replistore.core.internal.store.mvcc.StoredLeases;
+import io.replistore.core.internal.store.storage.StorageIterator;
+import io.replistore.core.internal.store.storage.Table;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;

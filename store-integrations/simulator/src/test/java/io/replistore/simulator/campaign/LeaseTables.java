@@ -2,10 +2,10 @@ package io.replistore.simulator.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.replistore.core.engine.state.LocalState;
-import io.replistore.core.mvcc.ReadView;
-import io.replistore.core.storage.StorageIterator;
-import io.replistore.core.storage.Table;
+import io.replistore.core.internal.engine.state.LocalState;
+import io.replistore.core.internal.store.mvcc.ReadView;
+import io.replistore.core.internal.store.storage.StorageIterator;
+import io.replistore.core.internal.store.storage.Table;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;

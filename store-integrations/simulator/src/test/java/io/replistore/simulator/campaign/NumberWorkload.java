@@ -7,7 +7,7 @@ import io.replistore.api.coordination.CounterValue;
 import io.replistore.api.coordination.Sequence;
 import io.replistore.api.coordination.SequenceBlock;
 import io.replistore.api.coordination.SharedCounter;
-import io.replistore.core.value.Outcome;
+import io.replistore.core.internal.common.value.Outcome;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.Simulation;
 import java.util.HashSet;

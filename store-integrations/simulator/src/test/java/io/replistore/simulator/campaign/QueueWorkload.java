@@ -20,7 +20,7 @@ import io.replistore.api.error.CompactedException;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.kv.Op;
-import io.replistore.core.value.Outcome;
+import io.replistore.core.internal.common.value.Outcome;
 import io.replistore.simulator.Fault;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.Simulation;

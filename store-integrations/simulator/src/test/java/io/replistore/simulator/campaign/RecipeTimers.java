@@ -9,7 +9,7 @@ import java.util.TreeMap;
 
 /** A clock that knows the pending timers of recipes. */
 final class RecipeTimers implements Ticker {
-  private static final String CORE = "io.replistore.core.";
+  private static final String INTERNAL = "io.replistore.core.internal.";
 
   private final Ticker clock;
   private final Map<Integer, String> pending = new TreeMap<>();
@@ -37,11 +37,11 @@ final class RecipeTimers implements Ticker {
   @Override
   public Ticker.Timer schedule(Duration delay, Runnable task) {
     String caller = caller();
-    if (!caller.startsWith(CORE + "recipes.")) {
+    if (!caller.startsWith(INTERNAL + "recipes.")) {
       return clock.schedule(delay, task);
     }
     int number = numbers++;
-    pending.put(number, caller.replace(CORE + "recipes.", ""));
+    pending.put(number, caller.replace(INTERNAL + "recipes.", ""));
     Ticker.Timer timer =
         clock.schedule(
             delay,
@@ -68,7 +68,8 @@ final class RecipeTimers implements Ticker {
                     .map(StackWalker.StackFrame::getClassName)
                     .filter(
                         name ->
-                            !name.startsWith(CORE + "time.") && !name.startsWith(CORE + "threads."))
+                            !name.startsWith(INTERNAL + "common.time.")
+                                && !name.startsWith(INTERNAL + "common.threads."))
                     .findFirst()
                     .orElse(""));
   }

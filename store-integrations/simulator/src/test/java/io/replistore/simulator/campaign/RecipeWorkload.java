@@ -14,7 +14,7 @@ import io.replistore.api.error.UnavailableException;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.api.lease.LeaseStatus;
 import io.replistore.api.lease.Leases;
-import io.replistore.core.engine.state.Availability;
+import io.replistore.core.internal.engine.state.Availability;
 import io.replistore.simulator.Fault;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.SimulatedMember;

@@ -11,7 +11,7 @@ import io.replistore.api.topic.TopicBatch;
 import io.replistore.api.topic.TopicGap;
 import io.replistore.api.topic.TopicListener;
 import io.replistore.api.topic.TopicStart;
-import io.replistore.core.value.Outcome;
+import io.replistore.core.internal.common.value.Outcome;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.SimulatedProcess;
 import io.replistore.simulator.Simulation;

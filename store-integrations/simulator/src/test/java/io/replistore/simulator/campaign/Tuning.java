@@ -2,8 +2,8 @@ package io.replistore.simulator.campaign;
 
 import io.replistore.api.StoreLimits;
 import io.replistore.api.maintenance.AutoCompaction;
-import io.replistore.core.frontend.StoreSettings;
-import io.replistore.core.memory.MemoryBudget;
+import io.replistore.core.internal.common.memory.MemoryBudget;
+import io.replistore.core.internal.frontend.StoreSettings;
 import io.replistore.raft.RaftStoreConfig;
 import java.time.Duration;
 import java.util.OptionalInt;

@@ -1,7 +1,7 @@
 package io.replistore.simulator.device;
 
 import io.replistore.api.cluster.MemberId;
-import io.replistore.core.util.ThreadFailures;
+import io.replistore.core.internal.common.util.ThreadFailures;
 import io.replistore.raft.internal.common.lifecycle.Lifecycle;
 import io.replistore.simulator.Simulated;
 

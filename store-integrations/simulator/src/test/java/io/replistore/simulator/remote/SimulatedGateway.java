@@ -1,7 +1,7 @@
 package io.replistore.simulator.remote;
 
 import io.replistore.api.ReplicatedStore;
-import io.replistore.core.threads.Tasks;
+import io.replistore.core.internal.common.threads.Tasks;
 import io.replistore.gateway.GatewayConfig;
 import io.replistore.gateway.port.GatewayCore;
 import io.replistore.gateway.rpc.GrpcCallers;

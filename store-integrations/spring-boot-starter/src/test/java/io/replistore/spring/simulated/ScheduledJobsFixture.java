@@ -7,7 +7,7 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.admin.JobSummary;
 import io.replistore.api.coordination.HeldPartition;
 import io.replistore.core.InMemoryStore;
-import io.replistore.core.recipes.job.ownership.JobRegistry;
+import io.replistore.core.internal.recipes.job.ownership.JobRegistry;
 import io.replistore.micrometer.internal.JobMeters;
 import io.replistore.simulator.Simulation;
 import io.replistore.spring.OnLeader;

@@ -10,7 +10,7 @@ import io.replistore.api.admin.Problem;
 import io.replistore.api.coordination.SessionRecipes;
 import io.replistore.api.error.HoldLostException;
 import io.replistore.core.InMemoryStore;
-import io.replistore.core.recipes.Process;
+import io.replistore.core.internal.recipes.Process;
 import io.replistore.core.time.ManualTicker;
 import java.time.Duration;
 import java.util.List;

@@ -18,7 +18,7 @@ import io.replistore.api.error.SessionLostException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.InMemoryStore;
-import io.replistore.core.recipes.Proxies;
+import io.replistore.core.internal.recipes.Proxies;
 import io.replistore.core.time.ManualTicker;
 import java.time.Duration;
 import java.util.Comparator;

@@ -5,7 +5,7 @@ import io.replistore.api.cluster.AutopilotStatus;
 import io.replistore.api.cluster.LocalHealth;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.StoreException;
-import io.replistore.core.engine.state.LocalState;
+import io.replistore.core.internal.engine.state.LocalState;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.peers.KnownPeers;
 import io.replistore.raft.internal.control.health.Readiness;

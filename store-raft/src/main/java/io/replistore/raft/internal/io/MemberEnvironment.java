@@ -1,7 +1,7 @@
 package io.replistore.raft.internal.io;
 
 import io.replistore.api.StoreLimits;
-import io.replistore.core.tls.UsageCheck;
+import io.replistore.core.internal.common.tls.UsageCheck;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.TlsConfig;
 import io.replistore.raft.internal.common.context.PauseGate;

@@ -3,8 +3,8 @@ package io.replistore.raft.internal.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.replistore.core.tls.CertificateChain;
-import io.replistore.core.tls.PemFiles;
+import io.replistore.core.internal.common.tls.CertificateChain;
+import io.replistore.core.internal.common.tls.PemFiles;
 import io.replistore.raft.TlsConfig;
 import java.io.IOException;
 import java.io.InputStream;

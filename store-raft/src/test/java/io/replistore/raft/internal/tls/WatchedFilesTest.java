@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.replistore.api.error.InvalidConfigException;
-import io.replistore.core.tls.PemFiles;
+import io.replistore.core.internal.common.tls.PemFiles;
 import io.replistore.raft.TlsConfig;
 import java.io.IOException;
 import java.io.OutputStream;

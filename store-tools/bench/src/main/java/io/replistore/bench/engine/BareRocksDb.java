@@ -1,6 +1,6 @@
 package io.replistore.bench.engine;
 
-import io.replistore.core.storage.rocksdb.RocksDbOptions;
+import io.replistore.core.internal.store.storage.rocksdb.RocksDbOptions;
 import java.util.ArrayList;
 import java.util.List;
 import org.rocksdb.BlockBasedTableConfig;

@@ -2,9 +2,9 @@ package io.replistore.bench.engine;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.StoreLimits;
-import io.replistore.core.standalone.LocalStore;
-import io.replistore.core.storage.rocksdb.RocksDbOptions;
-import io.replistore.core.storage.rocksdb.RocksDbStorage;
+import io.replistore.core.internal.engine.standalone.LocalStore;
+import io.replistore.core.internal.store.storage.rocksdb.RocksDbOptions;
+import io.replistore.core.internal.store.storage.rocksdb.RocksDbStorage;
 import java.util.Optional;
 
 /** Opens the engine over RocksDB as an application sees it, without replication. */

@@ -1,7 +1,7 @@
 package io.replistore.server.ctl;
 
 import io.replistore.api.error.StoreException;
-import io.replistore.core.tls.PemFiles;
+import io.replistore.core.internal.common.tls.PemFiles;
 import io.replistore.gateway.shaded.grpc.Channel;
 import io.replistore.gateway.shaded.grpc.ManagedChannel;
 import io.replistore.gateway.shaded.grpc.netty.GrpcSslContexts;

@@ -1,6 +1,6 @@
 package io.replistore.server.ctl;
 
-import io.replistore.core.backup.BackupFile;
+import io.replistore.core.internal.store.backup.BackupFile;
 import io.replistore.gateway.shaded.etcd.ClusterGrpc;
 import io.replistore.gateway.shaded.etcd.ClusterGrpc.ClusterBlockingStub;
 import io.replistore.gateway.shaded.etcd.ClusterPb.Member;

@@ -2,7 +2,7 @@ package io.replistore.examples.orders.soak;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.replistore.core.backup.BackupName;
+import io.replistore.core.internal.store.backup.BackupName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.replistore.examples.orders.soak;
 
-import io.replistore.core.time.LogThrottle;
+import io.replistore.core.internal.common.time.LogThrottle;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

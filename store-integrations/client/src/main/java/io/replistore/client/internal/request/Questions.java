@@ -2,7 +2,7 @@ package io.replistore.client.internal.request;
 
 import io.replistore.client.internal.route.Call;
 import io.replistore.client.internal.route.Calls;
-import io.replistore.core.time.Deadline;
+import io.replistore.core.internal.common.time.Deadline;
 import io.replistore.gateway.shaded.etcd.KVGrpc;
 import io.replistore.gateway.shaded.etcd.KvPb;
 import java.util.Map;

@@ -4,7 +4,7 @@ import io.replistore.api.Header;
 import io.replistore.api.Revision;
 import io.replistore.api.Term;
 import io.replistore.api.cluster.MemberId;
-import io.replistore.core.time.RevisionAges;
+import io.replistore.core.internal.common.time.RevisionAges;
 import io.replistore.gateway.shaded.etcd.HeaderPb.ResponseHeader;
 import java.util.List;
 import java.util.Map;

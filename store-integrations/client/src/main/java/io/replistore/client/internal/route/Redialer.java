@@ -2,7 +2,7 @@ package io.replistore.client.internal.route;
 
 import io.replistore.client.internal.transport.Connection;
 import io.replistore.client.internal.transport.Loop;
-import io.replistore.core.time.Backoff;
+import io.replistore.core.internal.common.time.Backoff;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
 import java.util.HashSet;

@@ -5,7 +5,7 @@ import io.replistore.client.internal.transport.Address;
 import io.replistore.client.internal.transport.Connection;
 import io.replistore.client.internal.transport.Target;
 import io.replistore.client.internal.transport.Transport;
-import io.replistore.core.time.Backoff;
+import io.replistore.core.internal.common.time.Backoff;
 import io.replistore.gateway.shaded.etcd.HeaderPb.ResponseHeader;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.replistore.client.internal.transport;
 
 import io.replistore.api.error.StoreException;
-import io.replistore.core.util.Futures;
+import io.replistore.core.internal.common.util.Futures;
 import io.replistore.gateway.shaded.grpc.Status;
 import java.util.Map;
 import java.util.Objects;

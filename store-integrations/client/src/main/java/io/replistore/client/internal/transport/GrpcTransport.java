@@ -1,11 +1,11 @@
 package io.replistore.client.internal.transport;
 
-import io.replistore.core.threads.ListenerCall;
-import io.replistore.core.threads.Tasks;
-import io.replistore.core.time.Nanos;
-import io.replistore.core.util.DaemonThreadFactory;
-import io.replistore.core.util.Futures;
-import io.replistore.core.util.Resolver;
+import io.replistore.core.internal.common.threads.ListenerCall;
+import io.replistore.core.internal.common.threads.Tasks;
+import io.replistore.core.internal.common.util.DaemonThreadFactory;
+import io.replistore.core.internal.common.util.Futures;
+import io.replistore.core.internal.common.util.Nanos;
+import io.replistore.core.internal.common.util.Resolver;
 import io.replistore.gateway.shaded.grpc.netty.InternalNettyChannelBuilder;
 import io.replistore.gateway.shaded.grpc.netty.NettyChannelBuilder;
 import io.replistore.gateway.shaded.netty.channel.EventLoop;

@@ -3,7 +3,7 @@ package io.replistore.client.internal.watch;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.watch.WatchListener;
 import io.replistore.api.watch.WatchSignal;
-import io.replistore.core.threads.CoalescingTask;
+import io.replistore.core.internal.common.threads.CoalescingTask;
 import java.util.ArrayDeque;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;

@@ -7,7 +7,7 @@ import io.replistore.api.watch.WatchOptions;
 import io.replistore.api.watch.WatchSignal;
 import io.replistore.api.watch.Watcher;
 import io.replistore.client.internal.wire.Responses;
-import io.replistore.core.memory.MemoryBudget;
+import io.replistore.core.internal.common.memory.MemoryBudget;
 import io.replistore.core.time.Ticker;
 import io.replistore.gateway.shaded.etcd.MvccPb;
 import java.util.ArrayList;

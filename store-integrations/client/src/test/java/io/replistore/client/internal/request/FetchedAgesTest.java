@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.error.NoLeaderException;
 import io.replistore.client.internal.route.Position;
+import io.replistore.core.internal.common.time.RevisionAges;
 import io.replistore.core.time.ManualTicker;
-import io.replistore.core.time.RevisionAges;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Optional;

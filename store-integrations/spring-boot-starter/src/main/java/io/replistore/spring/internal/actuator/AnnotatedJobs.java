@@ -2,8 +2,8 @@ package io.replistore.spring.internal.actuator;
 
 import io.replistore.api.cluster.Subscription;
 import io.replistore.api.internal.job.LocalJobs;
-import io.replistore.core.recipes.job.ownership.JobRegistry;
-import io.replistore.core.recipes.job.ownership.LocalGroup;
+import io.replistore.core.internal.recipes.job.ownership.JobRegistry;
+import io.replistore.core.internal.recipes.job.ownership.LocalGroup;
 import io.replistore.spring.internal.jobs.Jobs;
 import java.util.List;
 

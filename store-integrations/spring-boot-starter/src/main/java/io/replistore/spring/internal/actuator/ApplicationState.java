@@ -4,7 +4,7 @@ import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.internal.job.LocalJobs;
-import io.replistore.core.recipes.config.RejectedConfigs;
+import io.replistore.core.internal.recipes.config.RejectedConfigs;
 import io.replistore.spring.internal.jobs.Jobs;
 import java.util.LinkedHashMap;
 import java.util.Map;

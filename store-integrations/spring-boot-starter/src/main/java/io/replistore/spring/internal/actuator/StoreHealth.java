@@ -6,7 +6,7 @@ import io.replistore.api.cluster.LocalHealth;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.StoreStatus;
 import io.replistore.api.error.StoreException;
-import io.replistore.core.recipes.job.ownership.GroupStatus;
+import io.replistore.core.internal.recipes.job.ownership.GroupStatus;
 import io.replistore.spring.internal.config.StorePropertySource;
 import io.replistore.spring.internal.jobs.Jobs;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package io.replistore.spring.internal.config;
 
-import io.replistore.core.recipes.config.RejectionText;
+import io.replistore.core.internal.recipes.config.RejectionText;
 import java.lang.reflect.Method;
 import java.util.Objects;
 import java.util.Set;

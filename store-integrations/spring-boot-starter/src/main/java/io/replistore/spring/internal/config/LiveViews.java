@@ -10,7 +10,7 @@ import io.replistore.api.config.ConfigView;
 import io.replistore.api.coordination.Coordination;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
-import io.replistore.core.recipes.config.RequiredConfigReader;
+import io.replistore.core.internal.recipes.config.RequiredConfigReader;
 import io.replistore.spring.internal.config.ConfigStartup.CorrectableException;
 import io.replistore.spring.internal.properties.ReplistoreProperties;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.replistore.spring.internal.config;
 
-import io.replistore.core.recipes.config.DurationText;
+import io.replistore.core.internal.recipes.config.DurationText;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;

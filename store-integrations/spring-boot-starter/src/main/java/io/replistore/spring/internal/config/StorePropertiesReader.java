@@ -2,7 +2,7 @@ package io.replistore.spring.internal.config;
 
 import io.replistore.api.config.ConfigValues;
 import io.replistore.api.error.StoreException;
-import io.replistore.core.recipes.config.RequiredConfigReader;
+import io.replistore.core.internal.recipes.config.RequiredConfigReader;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.replistore.spring.internal.jobs;
 
 import io.replistore.api.internal.MessageText;
-import io.replistore.core.recipes.job.ownership.JobKind;
-import io.replistore.core.recipes.job.ownership.JobScope;
-import io.replistore.core.recipes.job.ownership.Ownership;
+import io.replistore.core.internal.recipes.job.ownership.JobKind;
+import io.replistore.core.internal.recipes.job.ownership.JobScope;
+import io.replistore.core.internal.recipes.job.ownership.Ownership;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.replistore.spring.internal.jobs;
 
-import io.replistore.core.recipes.job.ownership.JobKind;
-import io.replistore.core.recipes.job.ownership.JobScope;
+import io.replistore.core.internal.recipes.job.ownership.JobKind;
+import io.replistore.core.internal.recipes.job.ownership.JobScope;
 import io.replistore.spring.OnLeader;
 import io.replistore.spring.OnPartitions;
 import java.lang.annotation.Annotation;

@@ -1,9 +1,9 @@
 package io.replistore.spring.internal.jobs;
 
 import io.replistore.api.coordination.HeldPartition;
-import io.replistore.core.recipes.job.ownership.JobBody;
-import io.replistore.core.recipes.job.ownership.JobKind;
-import io.replistore.core.recipes.job.ownership.Ownership;
+import io.replistore.core.internal.recipes.job.ownership.JobBody;
+import io.replistore.core.internal.recipes.job.ownership.JobKind;
+import io.replistore.core.internal.recipes.job.ownership.Ownership;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Objects;

@@ -1,6 +1,6 @@
 package io.replistore.spring.internal.jobs;
 
-import io.replistore.core.recipes.job.ownership.JobRegistry;
+import io.replistore.core.internal.recipes.job.ownership.JobRegistry;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.context.SmartLifecycle;
 

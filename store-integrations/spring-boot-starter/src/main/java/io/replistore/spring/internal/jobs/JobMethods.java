@@ -2,7 +2,7 @@ package io.replistore.spring.internal.jobs;
 
 import io.replistore.api.coordination.HeldPartition;
 import io.replistore.api.coordination.PartitionGroup;
-import io.replistore.core.recipes.job.ownership.JobKind;
+import io.replistore.core.internal.recipes.job.ownership.JobKind;
 import io.replistore.spring.OnLeader;
 import io.replistore.spring.OnPartitions;
 import java.lang.annotation.Annotation;

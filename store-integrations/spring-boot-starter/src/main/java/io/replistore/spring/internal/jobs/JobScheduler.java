@@ -1,10 +1,10 @@
 package io.replistore.spring.internal.jobs;
 
-import io.replistore.core.recipes.job.ownership.JobHost;
-import io.replistore.core.recipes.job.ownership.Ownership;
-import io.replistore.core.recipes.job.schedule.JobRunner;
-import io.replistore.core.recipes.job.schedule.JobSetup;
-import io.replistore.core.recipes.job.schedule.Ticks;
+import io.replistore.core.internal.recipes.job.ownership.JobHost;
+import io.replistore.core.internal.recipes.job.ownership.Ownership;
+import io.replistore.core.internal.recipes.job.schedule.JobRunner;
+import io.replistore.core.internal.recipes.job.schedule.JobSetup;
+import io.replistore.core.internal.recipes.job.schedule.Ticks;
 import java.lang.reflect.Method;
 import java.time.Clock;
 import java.time.Duration;

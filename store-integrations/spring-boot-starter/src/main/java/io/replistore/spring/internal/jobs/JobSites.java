@@ -10,11 +10,11 @@ import io.replistore.api.kv.KeyValueStore;
 import io.replistore.api.kv.Txn;
 import io.replistore.api.lease.Leases;
 import io.replistore.api.watch.Watches;
-import io.replistore.core.recipes.job.ownership.DeclaredJobs;
-import io.replistore.core.recipes.job.ownership.JobSite;
-import io.replistore.core.recipes.request.BlockedRecipes;
-import io.replistore.core.recipes.request.RecipeStore;
-import io.replistore.core.recipes.session.SessionSource;
+import io.replistore.core.internal.recipes.job.ownership.DeclaredJobs;
+import io.replistore.core.internal.recipes.job.ownership.JobSite;
+import io.replistore.core.internal.recipes.runtime.BlockedRecipes;
+import io.replistore.core.internal.recipes.runtime.RecipeStore;
+import io.replistore.core.internal.recipes.session.SessionSource;
 
 /** Finds out where the jobs of an application's store bean are owned and recorded. */
 public final class JobSites {

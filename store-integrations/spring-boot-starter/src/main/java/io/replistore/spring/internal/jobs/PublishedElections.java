@@ -3,7 +3,7 @@ package io.replistore.spring.internal.jobs;
 import io.replistore.api.coordination.Leadership;
 import io.replistore.api.coordination.LossReason;
 import io.replistore.api.error.StoreException;
-import io.replistore.core.recipes.job.ownership.ElectionEvents;
+import io.replistore.core.internal.recipes.job.ownership.ElectionEvents;
 import io.replistore.spring.ElectionJoinRejected;
 import io.replistore.spring.LeadershipGranted;
 import io.replistore.spring.LeadershipRevoked;

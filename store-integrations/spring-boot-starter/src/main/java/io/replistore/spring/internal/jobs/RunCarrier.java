@@ -1,7 +1,7 @@
 package io.replistore.spring.internal.jobs;
 
-import io.replistore.core.recipes.job.ownership.JobBody;
-import io.replistore.core.recipes.job.schedule.DueRun;
+import io.replistore.core.internal.recipes.job.ownership.JobBody;
+import io.replistore.core.internal.recipes.job.schedule.DueRun;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import org.aopalliance.intercept.MethodInterceptor;

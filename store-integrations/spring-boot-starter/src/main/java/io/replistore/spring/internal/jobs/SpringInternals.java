@@ -1,6 +1,6 @@
 package io.replistore.spring.internal.jobs;
 
-import io.replistore.core.recipes.job.ownership.JobKind;
+import io.replistore.core.internal.recipes.job.ownership.JobKind;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.Objects;

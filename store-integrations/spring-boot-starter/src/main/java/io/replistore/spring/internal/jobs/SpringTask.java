@@ -1,8 +1,8 @@
 package io.replistore.spring.internal.jobs;
 
-import io.replistore.core.recipes.job.schedule.DueRun;
-import io.replistore.core.recipes.job.schedule.JobExecutor;
-import io.replistore.core.recipes.job.schedule.JobTask;
+import io.replistore.core.internal.recipes.job.schedule.DueRun;
+import io.replistore.core.internal.recipes.job.schedule.JobExecutor;
+import io.replistore.core.internal.recipes.job.schedule.JobTask;
 import java.lang.reflect.Method;
 import java.time.Clock;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.replistore.spring.internal.jobs;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.replistore.core.recipes.session.ManagedWork;
+import io.replistore.core.internal.recipes.runtime.ManagedWork;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -1,9 +1,9 @@
 package io.replistore.spring.internal.properties;
 
 import io.replistore.api.error.InvalidConfigException;
-import io.replistore.core.settings.Options;
-import io.replistore.core.settings.StoreKind;
-import io.replistore.core.settings.Typos;
+import io.replistore.core.internal.common.settings.Options;
+import io.replistore.core.internal.common.settings.StoreKind;
+import io.replistore.core.internal.common.settings.Typos;
 import io.replistore.spring.internal.properties.ReplistoreProperties.Mode;
 import java.util.Map;
 import java.util.TreeMap;

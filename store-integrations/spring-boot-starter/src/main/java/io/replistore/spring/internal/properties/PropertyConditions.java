@@ -1,6 +1,6 @@
 package io.replistore.spring.internal.properties;
 
-import io.replistore.core.settings.Format;
+import io.replistore.core.internal.common.settings.Format;
 import java.util.Optional;
 import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;

@@ -1,7 +1,7 @@
 package io.replistore.spring.internal.properties;
 
 import io.replistore.api.error.InvalidConfigException;
-import io.replistore.core.settings.Format;
+import io.replistore.core.internal.common.settings.Format;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,12 +1,12 @@
 package io.replistore.spring.internal.properties;
 
 import io.replistore.api.error.InvalidConfigException;
-import io.replistore.core.settings.Format;
-import io.replistore.core.settings.FormerProperties;
-import io.replistore.core.settings.Options;
-import io.replistore.core.settings.Settings;
-import io.replistore.core.settings.Typos;
-import io.replistore.core.settings.ValueFormats;
+import io.replistore.core.internal.common.settings.Format;
+import io.replistore.core.internal.common.settings.FormerProperties;
+import io.replistore.core.internal.common.settings.Options;
+import io.replistore.core.internal.common.settings.Settings;
+import io.replistore.core.internal.common.settings.Typos;
+import io.replistore.core.internal.common.settings.ValueFormats;
 import io.replistore.spring.internal.properties.ReplistoreProperties.WorkerStart;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;

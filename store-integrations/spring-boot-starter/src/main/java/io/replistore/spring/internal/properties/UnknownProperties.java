@@ -1,8 +1,8 @@
 package io.replistore.spring.internal.properties;
 
 import io.replistore.api.internal.Names;
-import io.replistore.core.settings.Options;
-import io.replistore.core.settings.Typos;
+import io.replistore.core.internal.common.settings.Options;
+import io.replistore.core.internal.common.settings.Typos;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package io.replistore.spring.internal.properties;
 
 import io.replistore.api.error.InvalidConfigException;
-import io.replistore.core.settings.Settings;
-import io.replistore.core.settings.StoreKind;
+import io.replistore.core.internal.common.settings.Settings;
+import io.replistore.core.internal.common.settings.StoreKind;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package io.replistore.spring.internal.store;
 
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.StoreException;
-import io.replistore.core.tls.Contexts;
+import io.replistore.core.internal.common.tls.Contexts;
 import io.replistore.spring.internal.properties.ReplistoreProperties.Tls;
 import java.io.IOException;
 import java.security.GeneralSecurityException;

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.internal.KeyText;
-import io.replistore.core.settings.Format;
-import io.replistore.core.settings.Option;
-import io.replistore.core.settings.Options;
-import io.replistore.core.settings.Settings;
-import io.replistore.core.settings.SettingsReader;
-import io.replistore.core.settings.StoreKind;
+import io.replistore.core.internal.common.settings.Format;
+import io.replistore.core.internal.common.settings.Option;
+import io.replistore.core.internal.common.settings.Options;
+import io.replistore.core.internal.common.settings.Settings;
+import io.replistore.core.internal.common.settings.SettingsReader;
+import io.replistore.core.internal.common.settings.StoreKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

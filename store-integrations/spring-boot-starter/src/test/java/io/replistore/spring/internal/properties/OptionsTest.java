@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.client.RemoteStoreConfig;
 import io.replistore.core.InMemoryOptions;
-import io.replistore.core.settings.Format;
-import io.replistore.core.settings.Option;
-import io.replistore.core.settings.Options;
-import io.replistore.core.settings.StoreKind;
+import io.replistore.core.internal.common.settings.Format;
+import io.replistore.core.internal.common.settings.Option;
+import io.replistore.core.internal.common.settings.Options;
+import io.replistore.core.internal.common.settings.StoreKind;
 import io.replistore.raft.RaftStoreConfig;
 import java.lang.reflect.Method;
 import java.util.HashMap;

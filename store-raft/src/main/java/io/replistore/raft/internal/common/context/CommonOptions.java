@@ -1,7 +1,7 @@
 package io.replistore.raft.internal.common.context;
 
-import io.replistore.core.frontend.StoreSettings;
-import io.replistore.core.memory.MemoryBudget;
+import io.replistore.core.internal.common.memory.MemoryBudget;
+import io.replistore.core.internal.frontend.StoreSettings;
 import io.replistore.raft.RaftStoreConfig;
 
 /** Not a method of {@link RaftStoreConfig}, where it would expose an internal type. */

@@ -2,10 +2,10 @@ package io.replistore.raft.internal.common.context;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.StoreException;
-import io.replistore.core.time.Backoff;
-import io.replistore.core.time.Deadline;
-import io.replistore.core.time.OpenRequests;
-import io.replistore.core.util.Futures;
+import io.replistore.core.internal.common.time.Backoff;
+import io.replistore.core.internal.common.time.Deadline;
+import io.replistore.core.internal.common.time.OpenRequests;
+import io.replistore.core.internal.common.util.Futures;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;

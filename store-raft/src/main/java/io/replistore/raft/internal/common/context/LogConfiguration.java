@@ -1,7 +1,7 @@
 package io.replistore.raft.internal.common.context;
 
 import io.replistore.api.cluster.MemberId;
-import io.replistore.core.members.Incarnation;
+import io.replistore.core.internal.store.members.Incarnation;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

@@ -1,7 +1,7 @@
 package io.replistore.raft.internal.common.context;
 
 import io.replistore.api.error.UnavailableException;
-import io.replistore.core.time.Deadline;
+import io.replistore.core.internal.common.time.Deadline;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
 import java.util.concurrent.Executor;

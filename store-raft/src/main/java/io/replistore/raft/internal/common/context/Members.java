@@ -2,10 +2,10 @@ package io.replistore.raft.internal.common.context;
 
 import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberId;
-import io.replistore.core.members.Incarnation;
-import io.replistore.core.members.MemberEntry;
-import io.replistore.core.members.MemberTable;
-import io.replistore.core.members.MemberTableHolder;
+import io.replistore.core.internal.store.members.Incarnation;
+import io.replistore.core.internal.store.members.MemberEntry;
+import io.replistore.core.internal.store.members.MemberTable;
+import io.replistore.core.internal.store.members.MemberTableHolder;
 import io.replistore.raft.RaftStoreConfig;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.replistore.raft.internal.common.context;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.StoreException;
-import io.replistore.core.value.Outcome;
+import io.replistore.core.internal.common.value.Outcome;
 import io.replistore.raft.internal.common.wire.CommitPoint;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package io.replistore.raft.internal.common.context;
 
-import io.replistore.core.threads.DaemonThreads;
-import io.replistore.core.threads.ScopedTicker;
-import io.replistore.core.threads.StoreThreads;
+import io.replistore.core.internal.common.threads.DaemonThreads;
+import io.replistore.core.internal.common.threads.ScopedTicker;
+import io.replistore.core.internal.common.threads.StoreThreads;
 import io.replistore.core.time.Ticker;
 import java.util.ArrayList;
 import java.util.List;

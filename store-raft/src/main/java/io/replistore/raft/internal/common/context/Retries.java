@@ -1,7 +1,7 @@
 package io.replistore.raft.internal.common.context;
 
-import io.replistore.core.threads.Tasks;
-import io.replistore.core.time.Backoff;
+import io.replistore.core.internal.common.threads.Tasks;
+import io.replistore.core.internal.common.time.Backoff;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

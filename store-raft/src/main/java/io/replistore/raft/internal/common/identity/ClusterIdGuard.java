@@ -1,7 +1,7 @@
 package io.replistore.raft.internal.common.identity;
 
 import io.replistore.api.error.CorruptionException;
-import io.replistore.core.members.ClusterVersion;
+import io.replistore.core.internal.store.members.ClusterVersion;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.wire.ClusterId;
 import io.replistore.raft.internal.common.wire.MessageHeader;

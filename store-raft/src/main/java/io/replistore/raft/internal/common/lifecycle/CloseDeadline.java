@@ -1,9 +1,9 @@
 package io.replistore.raft.internal.common.lifecycle;
 
-import io.replistore.core.threads.DaemonThreads;
-import io.replistore.core.threads.Tasks;
-import io.replistore.core.time.Deadline;
-import io.replistore.core.util.Closer;
+import io.replistore.core.internal.common.threads.DaemonThreads;
+import io.replistore.core.internal.common.threads.Tasks;
+import io.replistore.core.internal.common.time.Deadline;
+import io.replistore.core.internal.common.util.Closer;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;

@@ -15,8 +15,8 @@ import static io.replistore.raft.internal.common.lifecycle.Lifecycle.State.STOPP
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.StoreException;
-import io.replistore.core.engine.state.Availability;
-import io.replistore.core.util.ThreadFailures;
+import io.replistore.core.internal.common.util.ThreadFailures;
+import io.replistore.core.internal.engine.state.Availability;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;

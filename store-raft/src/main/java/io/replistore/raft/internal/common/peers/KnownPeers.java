@@ -2,11 +2,11 @@ package io.replistore.raft.internal.common.peers;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.MemberReport;
-import io.replistore.core.members.ClusterVersion;
-import io.replistore.core.members.ClusterVersion.Feature;
-import io.replistore.core.members.MemberEntry;
-import io.replistore.core.members.MemberTable;
-import io.replistore.core.time.LogThrottle;
+import io.replistore.core.internal.common.time.LogThrottle;
+import io.replistore.core.internal.store.members.ClusterVersion;
+import io.replistore.core.internal.store.members.ClusterVersion.Feature;
+import io.replistore.core.internal.store.members.MemberEntry;
+import io.replistore.core.internal.store.members.MemberTable;
 import io.replistore.core.time.Ticker;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.peers.Peer.Contact;

@@ -2,8 +2,8 @@ package io.replistore.raft.internal.common.peers;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.Role;
-import io.replistore.core.health.MemberState;
-import io.replistore.core.util.Futures;
+import io.replistore.core.internal.common.health.MemberState;
+import io.replistore.core.internal.common.util.Futures;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.context.PeerCalls;

@@ -1,9 +1,9 @@
 package io.replistore.raft.internal.common.peers;
 
 import io.replistore.api.cluster.MemberReport;
-import io.replistore.core.health.MemberState;
-import io.replistore.core.members.ClusterVersion;
-import io.replistore.core.members.ClusterVersion.Feature;
+import io.replistore.core.internal.common.health.MemberState;
+import io.replistore.core.internal.store.members.ClusterVersion;
+import io.replistore.core.internal.store.members.ClusterVersion.Feature;
 import io.replistore.raft.internal.common.wire.MemberSettings;
 import io.replistore.raft.internal.common.wire.MessageHeader;
 import io.replistore.raft.internal.common.wire.ReportResponse;

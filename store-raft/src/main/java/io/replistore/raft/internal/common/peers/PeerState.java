@@ -2,7 +2,7 @@ package io.replistore.raft.internal.common.peers;
 
 import io.replistore.api.cluster.Alarm;
 import io.replistore.api.cluster.MemberReport;
-import io.replistore.core.members.Incarnation;
+import io.replistore.core.internal.store.members.Incarnation;
 import io.replistore.raft.internal.common.wire.MessageHeader;
 import java.util.Optional;
 

@@ -2,7 +2,7 @@ package io.replistore.raft.internal.common.peers;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.MemberReport;
-import io.replistore.core.members.MemberTable;
+import io.replistore.core.internal.store.members.MemberTable;
 import io.replistore.raft.internal.common.peers.Peer.Announcement;
 import io.replistore.raft.internal.common.wire.MemberSettings;
 import io.replistore.raft.internal.common.wire.MessageHeader;

@@ -3,7 +3,7 @@ package io.replistore.raft.internal.common.peers;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.MemberReport;
 import io.replistore.api.error.StoreException;
-import io.replistore.core.util.Futures;
+import io.replistore.core.internal.common.util.Futures;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.context.PeerCalls;

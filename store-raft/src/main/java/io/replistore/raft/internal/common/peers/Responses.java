@@ -1,7 +1,7 @@
 package io.replistore.raft.internal.common.peers;
 
 import io.replistore.api.cluster.MemberReport;
-import io.replistore.core.members.Incarnation;
+import io.replistore.core.internal.store.members.Incarnation;
 import io.replistore.raft.internal.common.wire.ClusterId;
 import io.replistore.raft.internal.common.wire.MessageHeader;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.replistore.raft.internal.common.wire;
 
-import io.replistore.core.util.HostPort;
+import io.replistore.core.internal.common.util.HostPort;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Optional;

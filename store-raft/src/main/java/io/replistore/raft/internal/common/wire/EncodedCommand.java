@@ -1,7 +1,7 @@
 package io.replistore.raft.internal.common.wire;
 
-import io.replistore.core.command.Command;
-import io.replistore.core.engine.request.KeyTtls;
+import io.replistore.core.internal.engine.request.KeyTtls;
+import io.replistore.core.internal.store.command.Command;
 
 /**
  * A command on its way into the leader's log.

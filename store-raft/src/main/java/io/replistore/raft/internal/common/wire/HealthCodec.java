@@ -9,7 +9,7 @@ import io.replistore.api.cluster.MemberHealth.Condition;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.MemberReport;
 import io.replistore.api.cluster.Role;
-import io.replistore.core.health.MemberState;
+import io.replistore.core.internal.common.health.MemberState;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package io.replistore.raft.internal.common.wire;
 
 import io.replistore.api.cluster.MemberId;
-import io.replistore.core.members.Incarnation;
-import io.replistore.core.members.MemberChange;
-import io.replistore.core.members.MemberEntry;
+import io.replistore.core.internal.store.members.Incarnation;
+import io.replistore.core.internal.store.members.MemberChange;
+import io.replistore.core.internal.store.members.MemberEntry;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;

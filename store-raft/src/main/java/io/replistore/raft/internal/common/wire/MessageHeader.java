@@ -1,7 +1,7 @@
 package io.replistore.raft.internal.common.wire;
 
-import io.replistore.core.members.ClusterVersion;
-import io.replistore.core.members.Incarnation;
+import io.replistore.core.internal.store.members.ClusterVersion;
+import io.replistore.core.internal.store.members.Incarnation;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 

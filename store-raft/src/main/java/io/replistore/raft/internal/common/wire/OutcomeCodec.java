@@ -16,7 +16,7 @@ import io.replistore.api.lease.Lease;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.api.lease.LeaseRevoked;
 import io.replistore.api.lease.LeaseStatus;
-import io.replistore.core.value.Outcome;
+import io.replistore.core.internal.common.value.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

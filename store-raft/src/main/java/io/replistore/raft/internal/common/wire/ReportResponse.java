@@ -1,7 +1,7 @@
 package io.replistore.raft.internal.common.wire;
 
 import io.replistore.api.cluster.MemberReport;
-import io.replistore.core.health.MemberState;
+import io.replistore.core.internal.common.health.MemberState;
 import java.util.Optional;
 
 /**

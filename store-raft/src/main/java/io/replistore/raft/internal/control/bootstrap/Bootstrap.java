@@ -1,9 +1,9 @@
 package io.replistore.raft.internal.control.bootstrap;
 
 import io.replistore.api.error.StoreException;
-import io.replistore.core.members.Incarnation;
+import io.replistore.core.internal.common.util.Futures;
+import io.replistore.core.internal.store.members.Incarnation;
 import io.replistore.core.time.Ticker;
-import io.replistore.core.util.Futures;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.context.Retries;

@@ -1,7 +1,7 @@
 package io.replistore.raft.internal.control.bootstrap;
 
 import io.replistore.api.cluster.MemberId;
-import io.replistore.core.members.MemberEntry;
+import io.replistore.core.internal.store.members.MemberEntry;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.control.bootstrap.BootstrapPolicy.Rule;

@@ -1,6 +1,6 @@
 package io.replistore.raft.internal.control.bootstrap;
 
-import io.replistore.core.util.HostPort;
+import io.replistore.core.internal.common.util.HostPort;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.control.bootstrap.BootstrapPolicy.Rule;
 import java.time.Duration;

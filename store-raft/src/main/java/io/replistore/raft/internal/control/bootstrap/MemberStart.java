@@ -1,8 +1,8 @@
 package io.replistore.raft.internal.control.bootstrap;
 
 import io.replistore.api.error.CorruptionException;
-import io.replistore.core.engine.state.LocalState;
-import io.replistore.core.members.Incarnation;
+import io.replistore.core.internal.engine.state.LocalState;
+import io.replistore.core.internal.store.members.Incarnation;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.Members;

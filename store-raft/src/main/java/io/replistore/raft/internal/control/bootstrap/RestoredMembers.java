@@ -2,8 +2,8 @@ package io.replistore.raft.internal.control.bootstrap;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.InvalidConfigException;
-import io.replistore.core.members.MemberEntry;
-import io.replistore.core.members.MemberTable;
+import io.replistore.core.internal.store.members.MemberEntry;
+import io.replistore.core.internal.store.members.MemberTable;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;

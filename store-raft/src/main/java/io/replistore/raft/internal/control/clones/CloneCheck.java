@@ -2,7 +2,7 @@ package io.replistore.raft.internal.control.clones;
 
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.StoreException;
-import io.replistore.core.members.MemberEntry;
+import io.replistore.core.internal.store.members.MemberEntry;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.Members;

@@ -3,7 +3,7 @@ package io.replistore.raft.internal.control.clones;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.replistore.api.cluster.MemberId;
-import io.replistore.core.members.MemberEntry;
+import io.replistore.core.internal.store.members.MemberEntry;
 import io.replistore.raft.internal.common.context.MemberAddresses;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.context.PeerCalls;

@@ -1,7 +1,7 @@
 package io.replistore.raft.internal.control.clones;
 
 import io.replistore.api.cluster.MemberId;
-import io.replistore.core.members.MemberEntry;
+import io.replistore.core.internal.store.members.MemberEntry;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.common.context.Members;
 import java.util.HashMap;

@@ -2,7 +2,7 @@ package io.replistore.raft.internal.control.clones;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.internal.MessageText;
-import io.replistore.core.duty.DutyStorage;
+import io.replistore.core.internal.common.duty.DutyStorage;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.context.PeerCalls;

@@ -1,6 +1,6 @@
 package io.replistore.raft.internal.control.clones;
 
-import io.replistore.core.duty.DutyStorage;
+import io.replistore.core.internal.common.duty.DutyStorage;
 import io.replistore.core.time.Ticker;
 import java.io.IOException;
 import java.time.Duration;

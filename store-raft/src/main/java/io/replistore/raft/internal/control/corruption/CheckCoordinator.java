@@ -1,7 +1,7 @@
 package io.replistore.raft.internal.control.corruption;
 
 import io.replistore.api.cluster.MemberId;
-import io.replistore.core.codec.StoreMeta;
+import io.replistore.core.internal.store.codec.StoreMeta;
 import io.replistore.core.time.Ticker;
 import io.replistore.raft.internal.common.context.LeaderTracker;
 import io.replistore.raft.internal.common.context.MemberContext;

@@ -1,10 +1,10 @@
 package io.replistore.raft.internal.control.corruption;
 
-import io.replistore.core.codec.StoreMeta;
-import io.replistore.core.mvcc.MvccStore;
-import io.replistore.core.mvcc.StateCopy;
-import io.replistore.core.mvcc.StateDigest;
-import io.replistore.core.threads.Tasks;
+import io.replistore.core.internal.common.threads.Tasks;
+import io.replistore.core.internal.store.codec.StoreMeta;
+import io.replistore.core.internal.store.mvcc.MvccStore;
+import io.replistore.core.internal.store.mvcc.StateCopy;
+import io.replistore.core.internal.store.mvcc.StateDigest;
 import io.replistore.core.time.Ticker;
 import io.replistore.raft.internal.common.wire.CheckCodec.Progress;
 import io.replistore.raft.internal.common.wire.CheckCodec.Round;

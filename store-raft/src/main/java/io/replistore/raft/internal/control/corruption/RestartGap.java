@@ -1,7 +1,7 @@
 package io.replistore.raft.internal.control.corruption;
 
-import io.replistore.core.duty.DutyStorage;
-import io.replistore.core.threads.CoalescingTask;
+import io.replistore.core.internal.common.duty.DutyStorage;
+import io.replistore.core.internal.common.threads.CoalescingTask;
 import io.replistore.core.time.Ticker;
 import java.io.IOException;
 import java.time.Duration;

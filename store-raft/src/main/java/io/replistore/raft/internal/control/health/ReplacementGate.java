@@ -2,7 +2,7 @@ package io.replistore.raft.internal.control.health;
 
 import io.replistore.api.cluster.AutopilotStatus;
 import io.replistore.api.cluster.Member;
-import io.replistore.core.members.ClusterVersion.Feature;
+import io.replistore.core.internal.store.members.ClusterVersion.Feature;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.Members;

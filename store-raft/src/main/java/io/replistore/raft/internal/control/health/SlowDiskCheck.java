@@ -1,6 +1,6 @@
 package io.replistore.raft.internal.control.health;
 
-import io.replistore.core.time.LogThrottle;
+import io.replistore.core.internal.common.time.LogThrottle;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.io.jraft.SyncTimes;
 import io.replistore.raft.internal.io.jraft.fitness.LeaderFitness;

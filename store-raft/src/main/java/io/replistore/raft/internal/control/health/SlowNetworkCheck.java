@@ -1,7 +1,7 @@
 package io.replistore.raft.internal.control.health;
 
 import io.replistore.api.cluster.MemberId;
-import io.replistore.core.time.LogThrottle;
+import io.replistore.core.internal.common.time.LogThrottle;
 import io.replistore.raft.internal.common.context.LeaderTracker;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.Members;

@@ -1,9 +1,9 @@
 package io.replistore.raft.internal.control.loop;
 
 import io.replistore.api.error.MemberRemovedException;
-import io.replistore.core.engine.state.LocalAttributes;
-import io.replistore.core.engine.state.LocalState;
-import io.replistore.core.threads.StoreThreads;
+import io.replistore.core.internal.common.threads.StoreThreads;
+import io.replistore.core.internal.engine.state.LocalAttributes;
+import io.replistore.core.internal.engine.state.LocalState;
 import io.replistore.raft.internal.common.context.RaftThreads;
 import io.replistore.raft.internal.common.lifecycle.Lifecycle;
 import io.replistore.raft.internal.data.leader.LeaseClockSwitch;

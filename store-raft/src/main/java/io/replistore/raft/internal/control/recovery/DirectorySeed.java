@@ -1,12 +1,12 @@
 package io.replistore.raft.internal.control.recovery;
 
 import io.replistore.api.error.StorageException;
-import io.replistore.core.codec.MembersCodec;
-import io.replistore.core.members.ClusterVersion;
-import io.replistore.core.members.MemberTable;
-import io.replistore.core.storage.OrderedStorage;
-import io.replistore.core.storage.StorageBatch;
-import io.replistore.core.storage.Table;
+import io.replistore.core.internal.store.codec.MembersCodec;
+import io.replistore.core.internal.store.members.ClusterVersion;
+import io.replistore.core.internal.store.members.MemberTable;
+import io.replistore.core.internal.store.storage.OrderedStorage;
+import io.replistore.core.internal.store.storage.StorageBatch;
+import io.replistore.core.internal.store.storage.Table;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.common.identity.ClusterIdGuard;
 import io.replistore.raft.internal.common.wire.ClusterId;
@@ -48,8 +48,9 @@ final class DirectorySeed {
       ClusterVersion oldestReader) {}
 
   /**
-   * A term above those of all earlier clusters; see {@link io.replistore.core.mvcc.JumpTarget}.
-   * etcd clients such as Patroni treat a member with a lower term than they have seen as stale.
+   * A term above those of all earlier clusters; see {@link
+   * io.replistore.core.internal.store.mvcc.JumpTarget}. etcd clients such as Patroni treat a member
+   * with a lower term than they have seen as stale.
    */
   static long termByClock() {
     return Math.max(TERM, Instant.now().getEpochSecond());

@@ -2,7 +2,7 @@ package io.replistore.raft.internal.control.recovery;
 
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.MajorityAliveException;
-import io.replistore.core.time.Deadline;
+import io.replistore.core.internal.common.time.Deadline;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.common.context.MemberClock;
 import io.replistore.raft.internal.common.identity.RecoveryPoint;

@@ -1,13 +1,13 @@
 package io.replistore.raft.internal.control.recovery;
 
 import io.replistore.api.error.CorruptionException;
-import io.replistore.core.codec.MembersCodec;
-import io.replistore.core.codec.StoreMeta;
-import io.replistore.core.members.MemberEntry;
-import io.replistore.core.members.MemberTable;
-import io.replistore.core.storage.DurableFiles;
-import io.replistore.core.storage.OrderedStorage;
-import io.replistore.core.storage.Table;
+import io.replistore.core.internal.store.codec.MembersCodec;
+import io.replistore.core.internal.store.codec.StoreMeta;
+import io.replistore.core.internal.store.members.MemberEntry;
+import io.replistore.core.internal.store.members.MemberTable;
+import io.replistore.core.internal.store.storage.DurableFiles;
+import io.replistore.core.internal.store.storage.OrderedStorage;
+import io.replistore.core.internal.store.storage.Table;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.data.snapshot.FirstSnapshot;
 import io.replistore.raft.internal.io.disk.DirectoryDisk;

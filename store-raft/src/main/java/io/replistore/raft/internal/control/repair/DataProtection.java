@@ -1,7 +1,7 @@
 package io.replistore.raft.internal.control.repair;
 
-import io.replistore.core.codec.StoreMeta;
-import io.replistore.core.engine.state.LocalState;
+import io.replistore.core.internal.engine.state.LocalState;
+import io.replistore.core.internal.store.codec.StoreMeta;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.control.corruption.Standing;
 import io.replistore.raft.internal.control.loop.MemberBase;

@@ -1,6 +1,6 @@
 package io.replistore.raft.internal.control.repair;
 
-import io.replistore.core.engine.state.LocalState;
+import io.replistore.core.internal.engine.state.LocalState;
 import io.replistore.core.time.Ticker;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.io.disk.KeptData;

@@ -2,7 +2,7 @@ package io.replistore.raft.internal.control.repair;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.replistore.core.storage.DurableFiles;
+import io.replistore.core.internal.store.storage.DurableFiles;
 import io.replistore.core.time.Ticker;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,10 +2,10 @@ package io.replistore.raft.internal.control.upgrade;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.RollbackWindow;
-import io.replistore.core.duty.Duty;
-import io.replistore.core.members.ClusterVersion;
-import io.replistore.core.members.Incarnation;
-import io.replistore.core.members.MemberTable;
+import io.replistore.core.internal.common.duty.Duty;
+import io.replistore.core.internal.store.members.ClusterVersion;
+import io.replistore.core.internal.store.members.Incarnation;
+import io.replistore.core.internal.store.members.MemberTable;
 import io.replistore.raft.internal.common.context.LeaderTracker;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.Members;

@@ -3,7 +3,7 @@ package io.replistore.raft.internal.control.view;
 import io.replistore.api.cluster.AutopilotStatus;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.UnavailableException;
-import io.replistore.core.time.Deadline;
+import io.replistore.core.internal.common.time.Deadline;
 import io.replistore.raft.internal.common.context.MemberClock;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.Members;

@@ -3,7 +3,7 @@ package io.replistore.raft.internal.control.view;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.Role;
 import io.replistore.api.cluster.RollbackWindow;
-import io.replistore.core.engine.request.ReadBarrier;
+import io.replistore.core.internal.engine.request.ReadBarrier;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.control.health.HealthView;
 import io.replistore.raft.internal.control.membership.change.MemberChangeRequests;

@@ -1,7 +1,7 @@
 package io.replistore.raft.internal.control.view;
 
 import io.replistore.api.cluster.MemberId;
-import io.replistore.core.engine.state.LocalAttributes;
+import io.replistore.core.internal.engine.state.LocalAttributes;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.wire.PeerCall;

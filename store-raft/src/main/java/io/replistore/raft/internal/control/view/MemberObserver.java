@@ -1,6 +1,6 @@
 package io.replistore.raft.internal.control.view;
 
-import io.replistore.core.engine.state.LocalState;
+import io.replistore.core.internal.engine.state.LocalState;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.control.health.HealthView;

@@ -1,6 +1,6 @@
 package io.replistore.raft.internal.control.view;
 
-import io.replistore.core.threads.ListenerNotifier;
+import io.replistore.core.internal.common.threads.ListenerNotifier;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiPredicate;

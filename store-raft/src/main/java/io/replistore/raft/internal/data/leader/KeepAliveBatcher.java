@@ -2,12 +2,12 @@ package io.replistore.raft.internal.data.leader;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.lease.LeaseId;
-import io.replistore.core.time.Backoff;
-import io.replistore.core.time.Deadline;
-import io.replistore.core.time.OpenRequests;
+import io.replistore.core.internal.common.time.Backoff;
+import io.replistore.core.internal.common.time.Deadline;
+import io.replistore.core.internal.common.time.OpenRequests;
+import io.replistore.core.internal.common.util.Futures;
+import io.replistore.core.internal.common.value.Outcome;
 import io.replistore.core.time.Ticker;
-import io.replistore.core.util.Futures;
-import io.replistore.core.value.Outcome;
 import io.replistore.raft.internal.common.context.LeaderTracker;
 import io.replistore.raft.internal.common.context.MemberClock;
 import io.replistore.raft.internal.common.wire.PeerCall;

@@ -1,9 +1,9 @@
 package io.replistore.raft.internal.data.leader;
 
 import io.replistore.api.cluster.MemberId;
-import io.replistore.core.time.Backoff;
-import io.replistore.core.time.RevisionAges;
-import io.replistore.core.util.Futures;
+import io.replistore.core.internal.common.time.Backoff;
+import io.replistore.core.internal.common.time.RevisionAges;
+import io.replistore.core.internal.common.util.Futures;
 import io.replistore.raft.internal.common.context.LeaderTracker;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.wire.PeerCall;

@@ -1,7 +1,7 @@
 package io.replistore.raft.internal.data.propose;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.replistore.core.threads.Tasks;
+import io.replistore.core.internal.common.threads.Tasks;
 import io.replistore.raft.internal.common.context.RttEstimator;
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -1,9 +1,9 @@
 package io.replistore.raft.internal.data.propose;
 
 import io.replistore.api.cluster.MemberId;
-import io.replistore.core.threads.Tasks;
-import io.replistore.core.time.Deadline;
-import io.replistore.core.time.OpenRequests;
+import io.replistore.core.internal.common.threads.Tasks;
+import io.replistore.core.internal.common.time.Deadline;
+import io.replistore.core.internal.common.time.OpenRequests;
 import io.replistore.raft.internal.common.context.MemberClock;
 import io.replistore.raft.internal.common.context.PeerCalls;
 import io.replistore.raft.internal.common.context.RaftPort;

@@ -6,7 +6,7 @@ import io.replistore.api.error.StoreException;
 import io.replistore.api.kv.DeleteResult;
 import io.replistore.api.kv.PutResult;
 import io.replistore.api.kv.TxnResult;
-import io.replistore.core.value.Outcome;
+import io.replistore.core.internal.common.value.Outcome;
 import io.replistore.raft.internal.common.context.LeaderTracker;
 import io.replistore.raft.internal.common.context.NotLeaderSignal;
 import io.replistore.raft.internal.common.wire.EncodedCommand;

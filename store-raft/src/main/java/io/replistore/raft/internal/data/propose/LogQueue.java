@@ -1,10 +1,10 @@
 package io.replistore.raft.internal.data.propose;
 
 import io.replistore.api.error.StoreException;
-import io.replistore.core.lease.CatchUp;
-import io.replistore.core.lease.EntryTime;
-import io.replistore.core.threads.ListenerCall;
-import io.replistore.core.value.Outcome;
+import io.replistore.core.internal.common.threads.ListenerCall;
+import io.replistore.core.internal.common.value.Outcome;
+import io.replistore.core.internal.store.lease.CatchUp;
+import io.replistore.core.internal.store.lease.EntryTime;
 import io.replistore.raft.internal.common.context.MemberClock;
 import io.replistore.raft.internal.common.context.RaftPort;
 import io.replistore.raft.internal.common.wire.CommandCodec;

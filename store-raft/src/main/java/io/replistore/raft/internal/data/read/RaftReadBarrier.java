@@ -1,8 +1,8 @@
 package io.replistore.raft.internal.data.read;
 
 import io.replistore.api.error.StoreException;
-import io.replistore.core.engine.request.ReadBarrier;
-import io.replistore.core.util.StackGuard;
+import io.replistore.core.internal.common.util.StackGuard;
+import io.replistore.core.internal.engine.request.ReadBarrier;
 import io.replistore.raft.internal.common.context.LeaderTracker;
 import io.replistore.raft.internal.common.context.MemberClock;
 import io.replistore.raft.internal.common.context.RaftPort;

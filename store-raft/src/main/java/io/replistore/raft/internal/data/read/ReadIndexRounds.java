@@ -1,7 +1,7 @@
 package io.replistore.raft.internal.data.read;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.replistore.core.time.Backoff;
+import io.replistore.core.internal.common.time.Backoff;
 import io.replistore.raft.internal.common.context.LeaderTracker;
 import io.replistore.raft.internal.common.context.MemberClock;
 import io.replistore.raft.internal.common.context.Retries;

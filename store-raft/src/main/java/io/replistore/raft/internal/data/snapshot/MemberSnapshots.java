@@ -2,7 +2,7 @@ package io.replistore.raft.internal.data.snapshot;
 
 import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreException;
-import io.replistore.core.duty.Duty;
+import io.replistore.core.internal.common.duty.Duty;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.io.jraft.JRaftNode;
 import io.replistore.raft.internal.io.jraft.MemberDisk;

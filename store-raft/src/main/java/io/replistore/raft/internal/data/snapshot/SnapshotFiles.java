@@ -1,7 +1,7 @@
 package io.replistore.raft.internal.data.snapshot;
 
 import io.replistore.api.error.CorruptionException;
-import io.replistore.core.apply.StateMachine;
+import io.replistore.core.internal.store.apply.StateMachine;
 import io.replistore.raft.internal.io.disk.Checksums;
 import io.replistore.raft.internal.io.jraft.SnapshotSizes;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LocalFileMetaOutter.LocalFileMeta;

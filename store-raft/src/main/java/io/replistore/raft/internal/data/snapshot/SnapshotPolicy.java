@@ -1,7 +1,7 @@
 package io.replistore.raft.internal.data.snapshot;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.replistore.core.threads.Tasks;
+import io.replistore.core.internal.common.threads.Tasks;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;

@@ -2,8 +2,8 @@ package io.replistore.raft.internal.data.snapshot;
 
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.StoreException;
-import io.replistore.core.apply.StateMachine;
-import io.replistore.core.threads.Tasks;
+import io.replistore.core.internal.common.threads.Tasks;
+import io.replistore.core.internal.store.apply.StateMachine;
 import io.replistore.raft.internal.data.snapshot.SnapshotCounts.Step;
 import io.replistore.raft.internal.io.jraft.AppliedEntry;
 import io.replistore.raft.shaded.alipay.sofa.jraft.Closure;

@@ -1,7 +1,7 @@
 package io.replistore.raft.internal.data.space;
 
-import io.replistore.core.codec.StoreSize;
-import io.replistore.core.engine.state.Quota;
+import io.replistore.core.internal.engine.state.Quota;
+import io.replistore.core.internal.store.codec.StoreSize;
 
 /**
  * Converts a limit on the state's files into the quota that automatic compaction follows. This

@@ -1,7 +1,7 @@
 package io.replistore.raft.internal.data.space;
 
-import io.replistore.core.codec.StoreSize;
-import io.replistore.core.storage.Table;
+import io.replistore.core.internal.store.codec.StoreSize;
+import io.replistore.core.internal.store.storage.Table;
 import java.util.Map;
 
 /**

@@ -1,7 +1,7 @@
 package io.replistore.raft.internal.data.space;
 
-import io.replistore.core.codec.StoreMeta;
-import io.replistore.core.storage.Table;
+import io.replistore.core.internal.store.codec.StoreMeta;
+import io.replistore.core.internal.store.storage.Table;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package io.replistore.raft.internal.data.space;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.cluster.MemberId;
-import io.replistore.core.util.Futures;
+import io.replistore.core.internal.common.util.Futures;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.context.Retries;

@@ -1,14 +1,14 @@
 package io.replistore.raft.internal.data.space;
 
 import io.replistore.api.error.StoreClosedException;
-import io.replistore.core.codec.StoreMeta;
-import io.replistore.core.codec.StoreSize;
-import io.replistore.core.command.Command;
-import io.replistore.core.engine.request.Proposer;
-import io.replistore.core.engine.request.ReadBarrier;
-import io.replistore.core.engine.state.LocalState;
-import io.replistore.core.storage.Table;
-import io.replistore.core.time.Deadline;
+import io.replistore.core.internal.common.time.Deadline;
+import io.replistore.core.internal.engine.request.Proposer;
+import io.replistore.core.internal.engine.request.ReadBarrier;
+import io.replistore.core.internal.engine.state.LocalState;
+import io.replistore.core.internal.store.codec.StoreMeta;
+import io.replistore.core.internal.store.codec.StoreSize;
+import io.replistore.core.internal.store.command.Command;
+import io.replistore.core.internal.store.storage.Table;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.common.context.MemberClock;
 import io.replistore.raft.internal.data.snapshot.MemberSnapshots;

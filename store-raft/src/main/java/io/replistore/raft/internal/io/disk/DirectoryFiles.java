@@ -2,8 +2,8 @@ package io.replistore.raft.internal.io.disk;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.replistore.core.storage.DurableFiles;
-import io.replistore.core.storage.OwnerOnly;
+import io.replistore.core.internal.store.storage.DurableFiles;
+import io.replistore.core.internal.store.storage.OwnerOnly;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.UnsupportedFormatException;
-import io.replistore.core.members.ClusterVersion;
-import io.replistore.core.members.Incarnation;
+import io.replistore.core.internal.store.members.ClusterVersion;
+import io.replistore.core.internal.store.members.Incarnation;
 import io.replistore.raft.internal.common.wire.ClusterId;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;

@@ -1,7 +1,7 @@
 package io.replistore.raft.internal.io.disk;
 
-import io.replistore.core.storage.DurableFiles;
-import io.replistore.core.storage.FileRetries;
+import io.replistore.core.internal.store.storage.DurableFiles;
+import io.replistore.core.internal.store.storage.FileRetries;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

@@ -5,8 +5,8 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.replistore.core.duty.DutyStorage;
-import io.replistore.core.storage.DurableFiles;
+import io.replistore.core.internal.common.duty.DutyStorage;
+import io.replistore.core.internal.store.storage.DurableFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

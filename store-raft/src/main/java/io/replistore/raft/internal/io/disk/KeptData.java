@@ -1,13 +1,13 @@
 package io.replistore.raft.internal.io.disk;
 
 import io.replistore.api.error.StoreException;
-import io.replistore.core.codec.StoreMeta;
-import io.replistore.core.storage.DurableFiles;
-import io.replistore.core.storage.FileRetries;
-import io.replistore.core.storage.OrderedStorage;
-import io.replistore.core.storage.Table;
-import io.replistore.core.storage.rocksdb.RocksDbOptions;
-import io.replistore.core.storage.rocksdb.RocksDbStorage;
+import io.replistore.core.internal.store.codec.StoreMeta;
+import io.replistore.core.internal.store.storage.DurableFiles;
+import io.replistore.core.internal.store.storage.FileRetries;
+import io.replistore.core.internal.store.storage.OrderedStorage;
+import io.replistore.core.internal.store.storage.Table;
+import io.replistore.core.internal.store.storage.rocksdb.RocksDbOptions;
+import io.replistore.core.internal.store.storage.rocksdb.RocksDbStorage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -2,8 +2,8 @@ package io.replistore.raft.internal.io.disk;
 
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.DataLostException;
-import io.replistore.core.storage.rocksdb.NativePaths;
-import io.replistore.core.storage.rocksdb.RocksDbFailures;
+import io.replistore.core.internal.store.storage.rocksdb.NativePaths;
+import io.replistore.core.internal.store.storage.rocksdb.RocksDbFailures;
 import io.replistore.raft.internal.common.identity.ClusterIdGuard;
 import io.replistore.raft.internal.io.jraft.MemberDisk;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.DefaultJRaftServiceFactory;

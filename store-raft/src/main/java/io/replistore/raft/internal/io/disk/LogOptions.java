@@ -1,8 +1,8 @@
 package io.replistore.raft.internal.io.disk;
 
-import io.replistore.core.memory.MemoryBudget;
-import io.replistore.core.storage.rocksdb.NativeLibrary;
-import io.replistore.core.storage.rocksdb.RocksDbOptions;
+import io.replistore.core.internal.common.memory.MemoryBudget;
+import io.replistore.core.internal.store.storage.rocksdb.NativeLibrary;
+import io.replistore.core.internal.store.storage.rocksdb.RocksDbOptions;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
 import io.replistore.raft.shaded.alipay.sofa.jraft.util.StorageOptionsFactory;
 import java.util.Objects;

@@ -2,10 +2,10 @@ package io.replistore.raft.internal.io.disk;
 
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.StorageException;
-import io.replistore.core.storage.DurableFiles;
-import io.replistore.core.storage.FileRetries;
-import io.replistore.core.storage.rocksdb.NativePaths;
-import io.replistore.core.storage.rocksdb.RecordFiles;
+import io.replistore.core.internal.store.storage.DurableFiles;
+import io.replistore.core.internal.store.storage.FileRetries;
+import io.replistore.core.internal.store.storage.rocksdb.NativePaths;
+import io.replistore.core.internal.store.storage.rocksdb.RecordFiles;
 import io.replistore.raft.shaded.alipay.sofa.jraft.conf.ConfigurationManager;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.EnumOutter.EntryType;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogEntry;

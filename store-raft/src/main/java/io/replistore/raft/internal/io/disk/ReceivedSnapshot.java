@@ -1,7 +1,7 @@
 package io.replistore.raft.internal.io.disk;
 
 import io.replistore.api.error.StoreException;
-import io.replistore.core.storage.DurableFiles;
+import io.replistore.core.internal.store.storage.DurableFiles;
 import io.replistore.raft.internal.io.jraft.RetryingSnapshotStorage;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LocalFileMetaOutter.LocalFileMeta;
 import io.replistore.raft.shaded.alipay.sofa.jraft.option.RaftOptions;

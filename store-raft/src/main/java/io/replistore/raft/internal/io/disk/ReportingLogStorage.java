@@ -2,10 +2,10 @@ package io.replistore.raft.internal.io.disk;
 
 import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreException;
-import io.replistore.core.storage.rocksdb.LiveFiles;
-import io.replistore.core.storage.rocksdb.NativePaths;
-import io.replistore.core.storage.rocksdb.RecordFiles;
-import io.replistore.core.storage.rocksdb.RocksDbFailures;
+import io.replistore.core.internal.store.storage.rocksdb.LiveFiles;
+import io.replistore.core.internal.store.storage.rocksdb.NativePaths;
+import io.replistore.core.internal.store.storage.rocksdb.RecordFiles;
+import io.replistore.core.internal.store.storage.rocksdb.RocksDbFailures;
 import io.replistore.raft.internal.io.jraft.MemberDisk;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogEntry;
 import io.replistore.raft.shaded.alipay.sofa.jraft.error.LogEntryCorruptedException;

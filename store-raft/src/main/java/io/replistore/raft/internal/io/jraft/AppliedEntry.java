@@ -1,6 +1,6 @@
 package io.replistore.raft.internal.io.jraft;
 
-import io.replistore.core.codec.StoreMeta;
+import io.replistore.core.internal.store.codec.StoreMeta;
 
 /**
  * The last log entry whose effects are in a member's data; index 0 if nothing was applied. It is

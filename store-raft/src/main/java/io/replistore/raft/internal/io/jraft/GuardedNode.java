@@ -1,6 +1,6 @@
 package io.replistore.raft.internal.io.jraft;
 
-import io.replistore.core.util.ThreadFailures;
+import io.replistore.core.internal.common.util.ThreadFailures;
 import io.replistore.raft.internal.common.leaderlease.LeaderLease;
 import io.replistore.raft.internal.common.leaderlease.VoteGuard;
 import io.replistore.raft.internal.common.wire.CommitPoint;

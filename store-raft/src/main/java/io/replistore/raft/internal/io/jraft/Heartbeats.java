@@ -1,8 +1,8 @@
 package io.replistore.raft.internal.io.jraft;
 
 import io.replistore.api.cluster.MemberId;
-import io.replistore.core.members.ClusterVersion.Feature;
-import io.replistore.core.threads.Tasks;
+import io.replistore.core.internal.common.threads.Tasks;
+import io.replistore.core.internal.store.members.ClusterVersion.Feature;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.io.jraft.timer.RaftTimers;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.Replicator;

@@ -1,6 +1,6 @@
 package io.replistore.raft.internal.io.jraft;
 
-import io.replistore.core.members.Incarnation;
+import io.replistore.core.internal.store.members.Incarnation;
 import io.replistore.core.time.Ticker;
 import io.replistore.raft.internal.common.context.LogConfiguration;
 import io.replistore.raft.shaded.alipay.sofa.jraft.Closure;

@@ -1,7 +1,7 @@
 package io.replistore.raft.internal.io.jraft;
 
-import io.replistore.core.memory.MemoryBudget;
-import io.replistore.core.memory.MemoryBudget.Row;
+import io.replistore.core.internal.common.memory.MemoryBudget;
+import io.replistore.core.internal.common.memory.MemoryBudget.Row;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.io.jraft.timer.AdaptiveElectionTimeout;

@@ -1,10 +1,10 @@
 package io.replistore.raft.internal.io.jraft;
 
 import io.replistore.api.error.StoreException;
-import io.replistore.core.duty.DutyStorage;
-import io.replistore.core.members.ClusterVersion;
-import io.replistore.core.storage.OrderedStorage;
-import io.replistore.core.storage.Table;
+import io.replistore.core.internal.common.duty.DutyStorage;
+import io.replistore.core.internal.store.members.ClusterVersion;
+import io.replistore.core.internal.store.storage.OrderedStorage;
+import io.replistore.core.internal.store.storage.Table;
 import io.replistore.raft.internal.common.identity.ClusterIdGuard;
 import io.replistore.raft.shaded.alipay.sofa.jraft.JRaftServiceFactory;
 import java.io.IOException;
@@ -77,8 +77,8 @@ public interface MemberDisk extends ClusterIdGuard.Storage, DataMarks, AutoClose
   void record(long index);
 
   /**
-   * The number of the {@link io.replistore.core.members.Incarnation} that owns this storage; 0 if
-   * the member has not participated in Raft yet and the incarnation is undecided.
+   * The number of the {@link io.replistore.core.internal.store.members.Incarnation} that owns this
+   * storage; 0 if the member has not participated in Raft yet and the incarnation is undecided.
    */
   int incarnation();
 

@@ -1,7 +1,7 @@
 package io.replistore.raft.internal.io.jraft;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.replistore.core.threads.Tasks;
+import io.replistore.core.internal.common.threads.Tasks;
 import io.replistore.raft.shaded.alipay.sofa.jraft.Status;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.Task;
 import io.replistore.raft.shaded.alipay.sofa.jraft.error.RaftError;

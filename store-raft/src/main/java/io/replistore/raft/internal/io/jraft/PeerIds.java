@@ -1,7 +1,7 @@
 package io.replistore.raft.internal.io.jraft;
 
 import io.replistore.api.cluster.MemberId;
-import io.replistore.core.members.Incarnation;
+import io.replistore.core.internal.store.members.Incarnation;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.shaded.alipay.sofa.jraft.conf.Configuration;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.PeerId;

@@ -1,7 +1,7 @@
 package io.replistore.raft.internal.io.jraft;
 
-import io.replistore.core.storage.DurableFiles;
-import io.replistore.core.storage.FileRetries;
+import io.replistore.core.internal.store.storage.DurableFiles;
+import io.replistore.core.internal.store.storage.FileRetries;
 import io.replistore.raft.shaded.alipay.sofa.jraft.option.RaftOptions;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotStorage;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotWriter;

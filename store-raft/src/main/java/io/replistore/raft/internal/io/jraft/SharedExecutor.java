@@ -1,6 +1,6 @@
 package io.replistore.raft.internal.io.jraft;
 
-import io.replistore.core.util.ThreadFailures;
+import io.replistore.core.internal.common.util.ThreadFailures;
 import io.replistore.raft.shaded.alipay.sofa.jraft.util.ThreadPoolsFactory;
 import io.replistore.raft.shaded.lang.NonRejectingPool;
 import java.util.Arrays;

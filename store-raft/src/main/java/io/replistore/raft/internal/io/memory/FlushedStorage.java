@@ -1,10 +1,10 @@
 package io.replistore.raft.internal.io.memory;
 
-import io.replistore.core.storage.OrderedStorage;
-import io.replistore.core.storage.StorageBatch;
-import io.replistore.core.storage.StorageSnapshot;
-import io.replistore.core.storage.Table;
-import io.replistore.core.storage.memory.InMemoryStorage;
+import io.replistore.core.internal.store.storage.OrderedStorage;
+import io.replistore.core.internal.store.storage.StorageBatch;
+import io.replistore.core.internal.store.storage.StorageSnapshot;
+import io.replistore.core.internal.store.storage.Table;
+import io.replistore.core.internal.store.storage.memory.InMemoryStorage;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.replistore.raft.internal.io.memory;
 
-import io.replistore.core.storage.OrderedStorage;
-import io.replistore.core.storage.memory.InMemoryStorage;
+import io.replistore.core.internal.store.storage.OrderedStorage;
+import io.replistore.core.internal.store.storage.memory.InMemoryStorage;
 import io.replistore.raft.internal.common.wire.ClusterId;
 import io.replistore.raft.internal.io.jraft.AppliedEntry;
 import io.replistore.raft.internal.io.jraft.CommitMarks;

@@ -1,6 +1,6 @@
 package io.replistore.raft.internal.io.memory;
 
-import io.replistore.core.memory.MemoryBudget;
+import io.replistore.core.internal.common.memory.MemoryBudget;
 import io.replistore.raft.internal.io.memory.MemoryLog.Stored;
 import io.replistore.raft.shaded.alipay.sofa.jraft.conf.Configuration;
 import io.replistore.raft.shaded.alipay.sofa.jraft.conf.ConfigurationEntry;

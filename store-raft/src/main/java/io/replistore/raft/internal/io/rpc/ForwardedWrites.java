@@ -2,8 +2,8 @@ package io.replistore.raft.internal.io.rpc;
 
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.UnavailableException;
-import io.replistore.core.command.Command;
-import io.replistore.core.value.Outcome;
+import io.replistore.core.internal.common.value.Outcome;
+import io.replistore.core.internal.store.command.Command;
 import io.replistore.raft.internal.common.wire.CommandCodec;
 import io.replistore.raft.internal.common.wire.EncodedCommand;
 import io.replistore.raft.internal.common.wire.OutcomeCodec;

@@ -1,6 +1,6 @@
 package io.replistore.raft.internal.io.rpc;
 
-import io.replistore.core.threads.Tasks;
+import io.replistore.core.internal.common.threads.Tasks;
 import io.replistore.raft.internal.io.transport.call.CallFailedException;
 import io.replistore.raft.internal.io.transport.call.CallListener;
 import io.replistore.raft.shaded.alipay.sofa.jraft.error.InvokeTimeoutException;

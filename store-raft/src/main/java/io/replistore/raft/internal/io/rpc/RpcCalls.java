@@ -2,8 +2,8 @@ package io.replistore.raft.internal.io.rpc;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.MemberReport;
-import io.replistore.core.members.ClusterVersion.Feature;
-import io.replistore.core.threads.Tasks;
+import io.replistore.core.internal.common.threads.Tasks;
+import io.replistore.core.internal.store.members.ClusterVersion.Feature;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.context.PeerCalls;
 import io.replistore.raft.internal.common.peers.KnownPeers;

@@ -1,6 +1,6 @@
 package io.replistore.raft.internal.common.context;
 
-import io.replistore.core.members.Incarnation;
+import io.replistore.core.internal.store.members.Incarnation;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

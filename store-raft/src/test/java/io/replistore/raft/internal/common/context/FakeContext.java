@@ -1,9 +1,9 @@
 package io.replistore.raft.internal.common.context;
 
-import io.replistore.core.engine.request.ReadYourWrites;
-import io.replistore.core.engine.state.RevisionGate;
+import io.replistore.core.internal.common.util.ThreadFailures;
+import io.replistore.core.internal.engine.request.ReadYourWrites;
+import io.replistore.core.internal.engine.state.RevisionGate;
 import io.replistore.core.time.ManualTicker;
-import io.replistore.core.util.ThreadFailures;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.common.lifecycle.Lifecycle;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.replistore.raft.internal.common.context;
 
 import io.replistore.api.cluster.MemberId;
-import io.replistore.core.value.Outcome;
+import io.replistore.core.internal.common.value.Outcome;
 import io.replistore.raft.internal.common.wire.CommitPoint;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,9 +3,9 @@ package io.replistore.raft.internal.common.context;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.cluster.MemberId;
-import io.replistore.core.members.MemberEntry;
-import io.replistore.core.members.MemberTable;
-import io.replistore.core.members.MemberTableHolder;
+import io.replistore.core.internal.store.members.MemberEntry;
+import io.replistore.core.internal.store.members.MemberTable;
+import io.replistore.core.internal.store.members.MemberTableHolder;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package io.replistore.raft.internal.common.context;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.replistore.core.threads.ScopedTicker;
+import io.replistore.core.internal.common.threads.ScopedTicker;
 import io.replistore.core.time.ManualTicker;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;

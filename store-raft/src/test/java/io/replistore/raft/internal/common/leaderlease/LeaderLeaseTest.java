@@ -9,7 +9,7 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.api.lease.Lease;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.api.lease.LeaseStatus;
-import io.replistore.core.engine.request.LeaseAuthority;
+import io.replistore.core.internal.engine.request.LeaseAuthority;
 import io.replistore.core.time.ManualTicker;
 import io.replistore.raft.internal.common.context.FakeContext;
 import io.replistore.raft.internal.common.context.FakePort;

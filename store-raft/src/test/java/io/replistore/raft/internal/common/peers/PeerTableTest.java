@@ -3,9 +3,9 @@ package io.replistore.raft.internal.common.peers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.cluster.MemberId;
-import io.replistore.core.members.MemberChange;
-import io.replistore.core.members.MemberEntry;
-import io.replistore.core.members.MemberTable;
+import io.replistore.core.internal.store.members.MemberChange;
+import io.replistore.core.internal.store.members.MemberEntry;
+import io.replistore.core.internal.store.members.MemberTable;
 import io.replistore.raft.internal.common.wire.MemberSettings;
 import java.time.Duration;
 import java.util.List;

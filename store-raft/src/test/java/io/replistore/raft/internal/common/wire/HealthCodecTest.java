@@ -13,7 +13,7 @@ import io.replistore.api.cluster.MemberHealth.Condition;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.MemberReport;
 import io.replistore.api.cluster.Role;
-import io.replistore.core.health.MemberState;
+import io.replistore.core.internal.common.health.MemberState;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;

@@ -17,7 +17,7 @@ import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.kv.PutResult;
 import io.replistore.api.lease.LeaseId;
-import io.replistore.core.value.Outcome;
+import io.replistore.core.internal.common.value.Outcome;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Random;

@@ -3,8 +3,8 @@ package io.replistore.raft.internal.control.bootstrap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.cluster.MemberId;
-import io.replistore.core.members.ClusterVersion;
-import io.replistore.core.members.Incarnation;
+import io.replistore.core.internal.store.members.ClusterVersion;
+import io.replistore.core.internal.store.members.Incarnation;
 import io.replistore.core.time.ManualTicker;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.wire.ClusterId;

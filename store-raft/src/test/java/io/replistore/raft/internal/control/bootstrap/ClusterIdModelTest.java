@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.core.NeedsManySeeds;
-import io.replistore.core.members.Incarnation;
+import io.replistore.core.internal.store.members.Incarnation;
 import io.replistore.core.time.ManualTicker;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.wire.ClusterId;

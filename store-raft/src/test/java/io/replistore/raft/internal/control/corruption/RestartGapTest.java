@@ -2,7 +2,7 @@ package io.replistore.raft.internal.control.corruption;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.replistore.core.duty.DutyStorage;
+import io.replistore.core.internal.common.duty.DutyStorage;
 import io.replistore.core.time.ManualTicker;
 import java.io.IOException;
 import java.time.Duration;

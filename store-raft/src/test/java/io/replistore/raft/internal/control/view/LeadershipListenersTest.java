@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.Role;
 import io.replistore.api.cluster.Subscription;
-import io.replistore.core.engine.state.LocalAttributes;
+import io.replistore.core.internal.engine.state.LocalAttributes;
 import io.replistore.core.time.ManualTicker;
 import io.replistore.raft.internal.common.context.FakeContext;
 import io.replistore.raft.internal.common.context.LeaderTracker;

@@ -11,7 +11,7 @@ import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.lease.Lease;
 import io.replistore.api.lease.LeaseId;
-import io.replistore.core.value.Outcome;
+import io.replistore.core.internal.common.value.Outcome;
 import io.replistore.raft.internal.common.context.FakeCalls;
 import io.replistore.raft.internal.common.context.FakeContext;
 import io.replistore.raft.internal.common.context.MemberClock;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.replistore.api.error.StoreException;
+import io.replistore.core.internal.common.value.Outcome;
 import io.replistore.core.time.ManualTicker;
-import io.replistore.core.value.Outcome;
 import io.replistore.raft.internal.common.context.FakePort;
 import io.replistore.raft.internal.common.context.MemberClock;
 import io.replistore.raft.internal.common.wire.CommandCodec;

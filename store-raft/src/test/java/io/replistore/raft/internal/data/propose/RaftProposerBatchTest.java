@@ -9,8 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.NoSpaceException;
+import io.replistore.core.internal.common.value.Outcome;
 import io.replistore.core.time.ManualTicker;
-import io.replistore.core.value.Outcome;
 import io.replistore.raft.internal.common.context.Failure;
 import io.replistore.raft.internal.common.context.FakeCalls;
 import io.replistore.raft.internal.common.context.FakePort;

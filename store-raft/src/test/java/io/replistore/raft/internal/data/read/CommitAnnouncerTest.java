@@ -3,10 +3,10 @@ package io.replistore.raft.internal.data.read;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.cluster.MemberId;
-import io.replistore.core.members.MemberChange;
-import io.replistore.core.members.MemberEntry;
-import io.replistore.core.members.MemberTable;
-import io.replistore.core.members.MemberTableHolder;
+import io.replistore.core.internal.store.members.MemberChange;
+import io.replistore.core.internal.store.members.MemberEntry;
+import io.replistore.core.internal.store.members.MemberTable;
+import io.replistore.core.internal.store.members.MemberTableHolder;
 import io.replistore.core.time.ManualTicker;
 import io.replistore.raft.internal.common.context.FakePort;
 import io.replistore.raft.internal.common.context.LeaderTracker;

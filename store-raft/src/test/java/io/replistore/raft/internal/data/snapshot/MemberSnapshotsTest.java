@@ -2,9 +2,9 @@ package io.replistore.raft.internal.data.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.replistore.core.duty.Duties;
-import io.replistore.core.duty.Duty;
-import io.replistore.core.duty.DutyKind;
+import io.replistore.core.internal.common.duty.Duties;
+import io.replistore.core.internal.common.duty.Duty;
+import io.replistore.core.internal.common.duty.DutyKind;
 import io.replistore.core.time.ManualTicker;
 import io.replistore.raft.RaftStoreConfig;
 import java.nio.file.Path;

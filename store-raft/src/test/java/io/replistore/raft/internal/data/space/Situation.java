@@ -1,8 +1,8 @@
 package io.replistore.raft.internal.data.space;
 
 import io.replistore.api.cluster.MemberId;
-import io.replistore.core.codec.StoreSize;
-import io.replistore.core.storage.Table;
+import io.replistore.core.internal.store.codec.StoreSize;
+import io.replistore.core.internal.store.storage.Table;
 import io.replistore.raft.internal.common.wire.SpaceReport;
 import java.util.EnumMap;
 import java.util.List;

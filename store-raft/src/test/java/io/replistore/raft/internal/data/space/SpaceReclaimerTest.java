@@ -2,10 +2,10 @@ package io.replistore.raft.internal.data.space;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.replistore.core.duty.DutyKind;
-import io.replistore.core.engine.TestState;
-import io.replistore.core.engine.state.LocalState;
-import io.replistore.core.storage.memory.InMemoryStorage;
+import io.replistore.core.internal.common.duty.DutyKind;
+import io.replistore.core.internal.engine.TestState;
+import io.replistore.core.internal.engine.state.LocalState;
+import io.replistore.core.internal.store.storage.memory.InMemoryStorage;
 import io.replistore.core.time.ManualTicker;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.data.snapshot.MemberSnapshots;

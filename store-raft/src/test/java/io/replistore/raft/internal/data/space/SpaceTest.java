@@ -2,7 +2,7 @@ package io.replistore.raft.internal.data.space;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.replistore.core.codec.StoreSize;
+import io.replistore.core.internal.store.codec.StoreSize;
 import io.replistore.raft.internal.common.wire.SpaceReport;
 import java.util.List;
 import java.util.OptionalLong;

@@ -9,7 +9,7 @@ import io.replistore.api.error.DataDirectoryInUseException;
 import io.replistore.api.error.DataDirectoryMismatchException;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.UnsupportedFormatException;
-import io.replistore.core.members.ClusterVersion;
+import io.replistore.core.internal.store.members.ClusterVersion;
 import io.replistore.raft.internal.common.wire.ClusterId;
 import java.io.File;
 import java.io.IOException;

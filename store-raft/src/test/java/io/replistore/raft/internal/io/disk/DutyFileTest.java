@@ -2,7 +2,7 @@ package io.replistore.raft.internal.io.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.replistore.core.duty.DutyKind;
+import io.replistore.core.internal.common.duty.DutyKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

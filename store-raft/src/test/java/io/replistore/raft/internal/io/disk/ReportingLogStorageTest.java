@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreException;
-import io.replistore.core.storage.rocksdb.RocksDbOptions;
+import io.replistore.core.internal.store.storage.rocksdb.RocksDbOptions;
 import io.replistore.raft.internal.io.jraft.MemberDisk;
 import io.replistore.raft.shaded.alipay.sofa.jraft.conf.ConfigurationManager;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.EnumOutter.EntryType;

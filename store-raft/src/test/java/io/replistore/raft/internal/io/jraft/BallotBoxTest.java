@@ -3,7 +3,7 @@ package io.replistore.raft.internal.io.jraft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.replistore.core.recipes.Proxies;
+import io.replistore.core.internal.recipes.Proxies;
 import io.replistore.raft.shaded.alipay.sofa.jraft.FSMCaller;
 import io.replistore.raft.shaded.alipay.sofa.jraft.closure.ClosureQueueImpl;
 import io.replistore.raft.shaded.alipay.sofa.jraft.conf.Configuration;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.replistore.core.OwnThread;
-import io.replistore.core.recipes.Proxies;
+import io.replistore.core.internal.recipes.Proxies;
 import io.replistore.raft.internal.io.memory.MemoryDisk;
 import io.replistore.raft.shaded.alipay.sofa.jraft.FSMCaller;
 import io.replistore.raft.shaded.alipay.sofa.jraft.Status;

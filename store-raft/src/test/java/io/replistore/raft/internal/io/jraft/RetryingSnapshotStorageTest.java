@@ -2,8 +2,8 @@ package io.replistore.raft.internal.io.jraft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.replistore.core.storage.DurableFiles;
-import io.replistore.core.storage.FileRetries;
+import io.replistore.core.internal.store.storage.DurableFiles;
+import io.replistore.core.internal.store.storage.FileRetries;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
 import io.replistore.raft.shaded.alipay.sofa.jraft.option.RaftOptions;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.snapshot.Snapshot;

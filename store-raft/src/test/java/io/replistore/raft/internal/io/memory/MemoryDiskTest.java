@@ -1,11 +1,11 @@
 package io.replistore.raft.internal.io.memory;
 
-import static io.replistore.core.storage.StorageEntries.entries;
-import static io.replistore.core.storage.StorageEntries.put;
-import static io.replistore.core.storage.Table.INDEX;
+import static io.replistore.core.internal.store.storage.StorageEntries.entries;
+import static io.replistore.core.internal.store.storage.StorageEntries.put;
+import static io.replistore.core.internal.store.storage.Table.INDEX;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.replistore.core.storage.OrderedStorage;
+import io.replistore.core.internal.store.storage.OrderedStorage;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.PeerId;
 import io.replistore.raft.shaded.alipay.sofa.jraft.option.RaftOptions;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.RaftMetaStorage;

@@ -15,7 +15,7 @@ import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.core.NeedsProcesses;
-import io.replistore.core.storage.DurableFiles;
+import io.replistore.core.internal.store.storage.DurableFiles;
 import io.replistore.raft.RaftRecovery;
 import io.replistore.simulator.Simulated;
 import io.replistore.simulator.SimulatedCluster;

@@ -1,6 +1,6 @@
 package io.replistore.raft.internal.control.membership.autopilot;
 
-import io.replistore.core.members.MemberChange;
+import io.replistore.core.internal.store.members.MemberChange;
 import java.util.Optional;
 
 /** What the leader does next, and why; without a {@code change}, why it does nothing. */

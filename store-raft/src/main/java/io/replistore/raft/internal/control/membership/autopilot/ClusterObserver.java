@@ -2,10 +2,10 @@ package io.replistore.raft.internal.control.membership.autopilot;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.MemberReport;
-import io.replistore.core.health.MemberState;
-import io.replistore.core.members.ClusterVersion.Feature;
-import io.replistore.core.members.MemberEntry;
-import io.replistore.core.members.MemberTable;
+import io.replistore.core.internal.common.health.MemberState;
+import io.replistore.core.internal.store.members.ClusterVersion.Feature;
+import io.replistore.core.internal.store.members.MemberEntry;
+import io.replistore.core.internal.store.members.MemberTable;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.Members;

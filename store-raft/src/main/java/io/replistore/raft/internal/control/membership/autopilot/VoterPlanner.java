@@ -3,10 +3,10 @@ package io.replistore.raft.internal.control.membership.autopilot;
 import static io.replistore.raft.internal.control.membership.autopilot.AutopilotAction.rest;
 
 import io.replistore.api.cluster.MemberId;
-import io.replistore.core.members.MemberChange.AddLearner;
-import io.replistore.core.members.MemberChange.Demote;
-import io.replistore.core.members.MemberChange.Forget;
-import io.replistore.core.members.MemberChange.Promote;
+import io.replistore.core.internal.store.members.MemberChange.AddLearner;
+import io.replistore.core.internal.store.members.MemberChange.Demote;
+import io.replistore.core.internal.store.members.MemberChange.Forget;
+import io.replistore.core.internal.store.members.MemberChange.Promote;
 import io.replistore.raft.internal.control.membership.autopilot.ClusterObservation.Intent;
 import io.replistore.raft.internal.control.membership.autopilot.ClusterObservation.Known;
 import io.replistore.raft.internal.control.membership.autopilot.ClusterObservation.Newcomer;

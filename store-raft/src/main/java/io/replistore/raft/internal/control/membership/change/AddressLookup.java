@@ -1,6 +1,6 @@
 package io.replistore.raft.internal.control.membership.change;
 
-import io.replistore.core.threads.Tasks;
+import io.replistore.core.internal.common.threads.Tasks;
 import io.replistore.raft.Discovery;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.wire.AddressForm;

@@ -1,7 +1,7 @@
 package io.replistore.raft.internal.control.membership.change;
 
 import io.replistore.api.cluster.MemberId;
-import io.replistore.core.members.MemberEntry;
+import io.replistore.core.internal.store.members.MemberEntry;
 import io.replistore.raft.internal.common.context.LeaderTracker;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.Members;

@@ -1,15 +1,15 @@
 package io.replistore.raft.internal.control.membership.change;
 
 import io.replistore.api.cluster.MemberId;
-import io.replistore.core.command.Command;
-import io.replistore.core.members.ClusterVersion;
-import io.replistore.core.members.Incarnation;
-import io.replistore.core.members.MemberChange;
-import io.replistore.core.members.MemberEntry;
-import io.replistore.core.members.MemberTable;
-import io.replistore.core.members.MemberTable.Pending;
-import io.replistore.core.time.Backoff;
-import io.replistore.core.value.Outcome;
+import io.replistore.core.internal.common.time.Backoff;
+import io.replistore.core.internal.common.value.Outcome;
+import io.replistore.core.internal.store.command.Command;
+import io.replistore.core.internal.store.members.ClusterVersion;
+import io.replistore.core.internal.store.members.Incarnation;
+import io.replistore.core.internal.store.members.MemberChange;
+import io.replistore.core.internal.store.members.MemberEntry;
+import io.replistore.core.internal.store.members.MemberTable;
+import io.replistore.core.internal.store.members.MemberTable.Pending;
 import io.replistore.raft.internal.common.context.LeaderTracker;
 import io.replistore.raft.internal.common.context.LogConfiguration;
 import io.replistore.raft.internal.common.context.LogConfiguration.Content;

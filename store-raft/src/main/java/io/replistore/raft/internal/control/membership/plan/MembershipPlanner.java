@@ -1,12 +1,12 @@
 package io.replistore.raft.internal.control.membership.plan;
 
 import io.replistore.api.cluster.MemberId;
-import io.replistore.core.members.ClusterVersion;
-import io.replistore.core.members.ClusterVersion.Feature;
-import io.replistore.core.members.Incarnation;
-import io.replistore.core.members.MemberChange;
-import io.replistore.core.members.MemberEntry;
-import io.replistore.core.members.MemberTable;
+import io.replistore.core.internal.store.members.ClusterVersion;
+import io.replistore.core.internal.store.members.ClusterVersion.Feature;
+import io.replistore.core.internal.store.members.Incarnation;
+import io.replistore.core.internal.store.members.MemberChange;
+import io.replistore.core.internal.store.members.MemberEntry;
+import io.replistore.core.internal.store.members.MemberTable;
 import io.replistore.raft.internal.common.peers.Peer;
 import io.replistore.raft.internal.common.peers.PeerState;
 import io.replistore.raft.internal.common.peers.PeerTable;

@@ -1,9 +1,9 @@
 package io.replistore.raft.internal.io.jraft.timer;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.replistore.core.threads.DaemonThreads;
-import io.replistore.core.util.DaemonThreadFactory;
-import io.replistore.core.util.ThreadFailures;
+import io.replistore.core.internal.common.threads.DaemonThreads;
+import io.replistore.core.internal.common.util.DaemonThreadFactory;
+import io.replistore.core.internal.common.util.ThreadFailures;
 import io.replistore.raft.internal.common.context.PauseGate;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.Replicator;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.Scheduler;

@@ -1,7 +1,7 @@
 package io.replistore.raft.internal.io.transport.call;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.replistore.core.time.LogThrottle;
+import io.replistore.core.internal.common.time.LogThrottle;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
 import org.slf4j.Logger;

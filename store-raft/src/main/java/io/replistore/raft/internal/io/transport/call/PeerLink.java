@@ -1,7 +1,7 @@
 package io.replistore.raft.internal.io.transport.call;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.replistore.core.time.Backoff;
+import io.replistore.core.internal.common.time.Backoff;
 import io.replistore.core.time.Ticker;
 import io.replistore.raft.internal.io.transport.ConnectFailure;
 import io.replistore.raft.internal.io.transport.Frame;

@@ -1,6 +1,6 @@
 package io.replistore.raft.internal.io.transport.call;
 
-import io.replistore.core.time.Sweep;
+import io.replistore.core.internal.common.time.Sweep;
 import io.replistore.core.time.Ticker;
 import io.replistore.raft.internal.io.transport.ConnectionListener;
 import io.replistore.raft.internal.io.transport.Frame;

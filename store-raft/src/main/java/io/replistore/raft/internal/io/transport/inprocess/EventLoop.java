@@ -1,7 +1,7 @@
 package io.replistore.raft.internal.io.transport.inprocess;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.replistore.core.util.DaemonThreadFactory;
+import io.replistore.core.internal.common.util.DaemonThreadFactory;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;

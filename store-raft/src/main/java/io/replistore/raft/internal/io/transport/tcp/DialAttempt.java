@@ -1,6 +1,6 @@
 package io.replistore.raft.internal.io.transport.tcp;
 
-import io.replistore.core.util.Resolver.Status;
+import io.replistore.core.internal.common.util.Resolver.Status;
 import io.replistore.raft.internal.io.transport.ConnectFailure;
 import io.replistore.raft.internal.io.transport.ConnectionListener;
 import io.replistore.raft.internal.io.transport.HandshakeRejection;

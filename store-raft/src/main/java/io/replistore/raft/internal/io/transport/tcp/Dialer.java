@@ -1,10 +1,10 @@
 package io.replistore.raft.internal.io.transport.tcp;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.replistore.core.util.Futures;
-import io.replistore.core.util.HostPort;
-import io.replistore.core.util.Resolver;
-import io.replistore.core.util.Resolver.Status;
+import io.replistore.core.internal.common.util.Futures;
+import io.replistore.core.internal.common.util.HostPort;
+import io.replistore.core.internal.common.util.Resolver;
+import io.replistore.core.internal.common.util.Resolver.Status;
 import io.replistore.raft.internal.io.transport.ConnectionListener;
 import io.replistore.raft.internal.io.transport.RemoteMember;
 import io.replistore.raft.shaded.netty.bootstrap.Bootstrap;

@@ -1,6 +1,6 @@
 package io.replistore.raft.internal.io.transport.tcp;
 
-import io.replistore.core.util.ThreadFailures;
+import io.replistore.core.internal.common.util.ThreadFailures;
 import io.replistore.raft.internal.io.transport.ConnectionListener;
 import io.replistore.raft.internal.io.transport.Frame;
 import io.replistore.raft.shaded.netty.channel.ChannelHandlerContext;

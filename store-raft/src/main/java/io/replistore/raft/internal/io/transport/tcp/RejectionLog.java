@@ -1,7 +1,7 @@
 package io.replistore.raft.internal.io.transport.tcp;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.replistore.core.time.LogThrottle;
+import io.replistore.core.internal.common.time.LogThrottle;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.replistore.raft.internal.io.transport.tcp;
 
 import io.replistore.api.cluster.PeerTraffic;
-import io.replistore.core.util.HostPort;
+import io.replistore.core.internal.common.util.HostPort;
 import io.replistore.raft.internal.io.transport.LocalMember;
 import io.replistore.raft.internal.io.transport.Network;
 import io.replistore.raft.internal.io.transport.NetworkPort;

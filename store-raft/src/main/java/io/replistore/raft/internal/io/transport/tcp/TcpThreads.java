@@ -1,10 +1,10 @@
 package io.replistore.raft.internal.io.transport.tcp;
 
 import io.replistore.api.error.MemoryExhaustedException;
-import io.replistore.core.threads.DaemonThreads;
-import io.replistore.core.time.Deadline;
-import io.replistore.core.util.DaemonThreadFactory;
-import io.replistore.core.util.ThreadFailures;
+import io.replistore.core.internal.common.threads.DaemonThreads;
+import io.replistore.core.internal.common.time.Deadline;
+import io.replistore.core.internal.common.util.DaemonThreadFactory;
+import io.replistore.core.internal.common.util.ThreadFailures;
 import io.replistore.raft.shaded.netty.channel.EventLoopGroup;
 import io.replistore.raft.shaded.netty.channel.MultiThreadIoEventLoopGroup;
 import io.replistore.raft.shaded.netty.channel.nio.NioIoHandler;

@@ -3,9 +3,9 @@ package io.replistore.raft.internal.control.membership.autopilot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.cluster.MemberId;
-import io.replistore.core.health.Fact;
-import io.replistore.core.health.MemberState;
-import io.replistore.core.members.MemberChange;
+import io.replistore.core.internal.common.health.Fact;
+import io.replistore.core.internal.common.health.MemberState;
+import io.replistore.core.internal.store.members.MemberChange;
 import io.replistore.raft.internal.control.membership.autopilot.ClusterObservation.Intent;
 import io.replistore.raft.internal.control.membership.autopilot.ClusterObservation.Known;
 import io.replistore.raft.internal.control.membership.autopilot.ClusterObservation.Newcomer;

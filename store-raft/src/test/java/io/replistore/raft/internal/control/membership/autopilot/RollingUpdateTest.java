@@ -2,7 +2,7 @@ package io.replistore.raft.internal.control.membership.autopilot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.replistore.core.health.MemberState;
+import io.replistore.core.internal.common.health.MemberState;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -1,7 +1,7 @@
 package io.replistore.raft.internal.control.membership.autopilot;
 
 import io.replistore.api.cluster.MemberId;
-import io.replistore.core.members.MemberChange;
+import io.replistore.core.internal.store.members.MemberChange;
 import io.replistore.raft.internal.control.membership.autopilot.ClusterObservation.Intent;
 import io.replistore.raft.internal.control.membership.autopilot.ClusterObservation.Known;
 import io.replistore.raft.internal.control.membership.autopilot.ClusterObservation.Newcomer;

@@ -3,10 +3,10 @@ package io.replistore.raft.internal.control.membership.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.cluster.MemberId;
-import io.replistore.core.members.ClusterVersion;
-import io.replistore.core.members.MemberChange;
-import io.replistore.core.members.MemberEntry;
-import io.replistore.core.members.MemberTable;
+import io.replistore.core.internal.store.members.ClusterVersion;
+import io.replistore.core.internal.store.members.MemberChange;
+import io.replistore.core.internal.store.members.MemberEntry;
+import io.replistore.core.internal.store.members.MemberTable;
 import io.replistore.raft.internal.common.context.FakeContext;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.peers.KnownPeers;

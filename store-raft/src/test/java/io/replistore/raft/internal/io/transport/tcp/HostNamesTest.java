@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import io.replistore.core.NeedsProcesses;
-import io.replistore.core.util.HostNames;
-import io.replistore.core.util.Resolver;
+import io.replistore.core.internal.common.util.HostNames;
+import io.replistore.core.internal.common.util.Resolver;
 import io.replistore.raft.ChildJvm;
 import io.replistore.raft.TlsConfig;
 import io.replistore.raft.internal.io.transport.call.Peers;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.replistore.core.LoopbackPorts;
-import io.replistore.core.time.SystemTicker;
+import io.replistore.core.internal.common.time.SystemTicker;
 import io.replistore.raft.TlsConfig;
 import io.replistore.raft.internal.io.transport.LocalMember;
 import io.replistore.raft.internal.io.transport.RemoteMember;

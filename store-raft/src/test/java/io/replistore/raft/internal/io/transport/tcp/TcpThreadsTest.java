@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.error.MemoryExhaustedException;
-import io.replistore.core.util.ThreadFailures;
+import io.replistore.core.internal.common.util.ThreadFailures;
 import io.replistore.raft.shaded.netty.channel.IoEventLoop;
 import io.replistore.raft.shaded.netty.channel.IoRegistration;
 import io.replistore.raft.shaded.netty.channel.nio.NioIoOps;

@@ -1,8 +1,0 @@
-/**
- * The deterministic state machine: a function of state, index and command. No clock, no randomness,
- * no thread.
- */
-@NullMarked
-package io.replistore.core.apply;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Reads and writes the backup format, specified in {@code docs/reference/backup-format.md}. */
-@NullMarked
-package io.replistore.core.backup.format;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The on-disk layout of every key and value, each with a format version, all big-endian. */
-@NullMarked
-package io.replistore.core.codec;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The commands that are replicated through the log. */
-@NullMarked
-package io.replistore.core.command;
-
-import org.jspecify.annotations.NullMarked;

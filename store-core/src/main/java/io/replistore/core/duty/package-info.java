@@ -1,5 +1,0 @@
-/** The rule by which background work reports that it is not being done. */
-@NullMarked
-package io.replistore.core.duty;
-
-import org.jspecify.annotations.NullMarked;

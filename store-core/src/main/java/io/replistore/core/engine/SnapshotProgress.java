@@ -1,7 +1,0 @@
-package io.replistore.core.engine;
-
-/** Implemented by a member's {@code Monitoring}, for callers that wait until it has caught up. */
-public interface SnapshotProgress {
-  /** What the member has stored of a snapshot that it is receiving. Reads the disk. */
-  long unfinishedSnapshotBytes();
-}

@@ -1,5 +1,0 @@
-/** Decides when to compact: by the configured rule, or near the quota. */
-@NullMarked
-package io.replistore.core.engine.compaction;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Implements the public interfaces on top of the state and the request path. */
-@NullMarked
-package io.replistore.core.engine;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** What ready and healthy mean ({@code MemberState}), and the expiry of certificates. */
-@NullMarked
-package io.replistore.core.health;
-
-import org.jspecify.annotations.NullMarked;

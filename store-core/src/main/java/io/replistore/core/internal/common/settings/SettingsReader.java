@@ -1,0 +1,306 @@
+package io.replistore.core.internal.common.settings;
+
+import io.replistore.api.error.InvalidConfigException;
+import io.replistore.api.internal.Names;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reads {@link Settings} without Spring. Names match regardless of case and separators. */
+public final class SettingsReader {
+  private static final Logger log = LoggerFactory.getLogger(SettingsReader.class);
+
+  /** {@link Properties#load} leaves a byte order mark in the first key. */
+  private static final Pattern OWN_NAME =
+      Pattern.compile("(?i)\\P{ASCII}*\\h*(replistore[._]\\P{Cc}*)");
+
+  /** What Kubernetes defines for a service whose name starts with "replistore". */
+  private static final Pattern SERVICE_LINK =
+      Pattern.compile(
+          "[A-Z0-9_]+_(SERVICE_(HOST|PORT)|PORT_\\d+_(TCP|UDP|SCTP)|PORT=(tcp|udp|sctp)://).*");
+
+  /** An entry of a list that is written as a map. A number would be an index under Spring. */
+  private static final Pattern MEMBER =
+      Pattern.compile("(replistore\\.\\w+)\\.(?!\\d+$)([\\w.-]+)");
+
+  private final StoreKind mode;
+  private final Map<String, Format> known = new TreeMap<>();
+  private final Map<String, String> texts = new TreeMap<>();
+  private final Map<String, Map<String, String>> members = new HashMap<>();
+
+  /** The line of each value that comes from the file. */
+  private final Map<String, String> places = new HashMap<>();
+
+  private final Map<String, String> unread = new TreeMap<>();
+
+  private SettingsReader(StoreKind mode) {
+    this.mode = mode;
+    Options.of(mode)
+        .filter(option -> option.format() != Format.SPRING)
+        .forEach(option -> option.names().forEach(name -> known.put(name, option.format())));
+  }
+
+  /** Reads the file, if there is one, and then the sources; the last non-empty value wins. */
+  public static Settings read(StoreKind mode, @Nullable Path file, Map<?, ?>... sources) {
+    return read(new SettingsReader(mode), file, sources);
+  }
+
+  /** The same for a member, with the {@link ServiceProperties}. */
+  public static Settings readService(Path file, Map<?, ?>... sources) {
+    SettingsReader reader = new SettingsReader(StoreKind.RAFT);
+    reader.known.putAll(ServiceProperties.FORMATS);
+    return read(reader, file, sources);
+  }
+
+  private static Settings read(SettingsReader reader, @Nullable Path file, Map<?, ?>[] sources) {
+    if (file != null) {
+      reader.add(SettingsFile.read(file, sources));
+    }
+    for (Map<?, ?> source : sources) {
+      reader.add(source, false, name -> "");
+    }
+    return reader.parse();
+  }
+
+  private void add(SettingsFile file) {
+    file.lines().unread().values().forEach(line -> log.warn("{}", line));
+    add(file.properties(), true, file.lines()::placeOf);
+    file.lines()
+        .unread()
+        .forEach(
+            (name, line) ->
+                propertyOf(name)
+                    .or(() -> listOf(name))
+                    .ifPresent(property -> unread.put(property, line)));
+  }
+
+  /** The list of which {@code name} is an entry, as in {@code replistore.peers.a}. */
+  private static Optional<String> listOf(String name) {
+    return Options.MEMBER_LISTS.stream().filter(list -> name.startsWith(list + ".")).findAny();
+  }
+
+  private Optional<String> propertyOf(String name) {
+    String letters = Names.letters(name);
+    return known.keySet().stream().filter(one -> Names.letters(one).equals(letters)).findFirst();
+  }
+
+  private void add(Map<?, ?> source, boolean isFile, UnaryOperator<String> placeOf) {
+    Map<String, String> set = new HashMap<>();
+    Map<String, String> unknown = new TreeMap<>();
+    withMapsAsLists(ownEntries(source))
+        .forEach(
+            (name, text) -> {
+              Optional<String> property = propertyOf(name);
+              if (property.isEmpty()) {
+                unknown.put(name, ValueFormats.unquote(text));
+              } else if (!set.computeIfAbsent(property.get(), unused -> text).equals(text)) {
+                throw at(placeOf.apply(name), inTwoSpellings(name));
+              }
+            });
+    if (!ValueFormats.unquote(set.getOrDefault(Options.PREFIX + "join", "")).isEmpty()) {
+      // So a further member can use the file of the initial ones. It never bootstraps a cluster.
+      texts.remove(Options.PREFIX + "peers");
+    }
+    set.forEach(
+        (name, text) -> {
+          if ((name.equals(Options.PASSWORD) ? text : ValueFormats.unquote(text)).isEmpty()) {
+            texts.putIfAbsent(name, text);
+          } else {
+            texts.put(name, text);
+            places.put(name, placeOf.apply(name));
+            unread.remove(name);
+          }
+        });
+    boolean isSystem = source.containsKey("java.version");
+    unknown.forEach(
+        (name, text) -> {
+          try {
+            onUnknown(
+                name, text, !isFile && (isSystem || name.startsWith("REPLISTORE_")), set.keySet());
+          } catch (InvalidConfigException e) {
+            throw at(placeOf.apply(name), e);
+          }
+        });
+  }
+
+  /** As under Spring, the entries of all sources are merged. */
+  private Map<String, String> withMapsAsLists(Map<String, String> entries) {
+    Map<String, String> result = new TreeMap<>();
+    entries.forEach(
+        (name, text) -> {
+          Matcher member = MEMBER.matcher(name);
+          String list = member.matches() ? member.group(1) : "";
+          if (!Options.MEMBER_LISTS.contains(list) || !known.containsKey(list) || text.isBlank()) {
+            result.put(name, text);
+          } else if (!entries.getOrDefault(list, "").isBlank()) {
+            throw inTwoSpellings(list);
+          } else {
+            Map<String, String> all = members.computeIfAbsent(list, unused -> new TreeMap<>());
+            all.put(member.group(2), member.group(2) + "=" + ValueFormats.unquote(text));
+            result.put(list, String.join(",", all.values()));
+          }
+        });
+    return result;
+  }
+
+  private static InvalidConfigException inTwoSpellings(String name) {
+    return new InvalidConfigException(
+        name, Typos.HIDDEN, "is also set in another spelling; set only one");
+  }
+
+  private static InvalidConfigException at(String place, InvalidConfigException failure) {
+    return place.isEmpty()
+        ? failure
+        : new InvalidConfigException(
+            failure.option(), failure.value(), place.strip() + " " + failure.reason());
+  }
+
+  /** The values of {@code replistore.address} in {@code source}, in any spelling. */
+  static Stream<String> ownAddresses(Map<?, ?> source) {
+    return ownEntries(source).entrySet().stream()
+        .filter(entry -> Names.letters(entry.getKey()).equals("replistoreaddress"))
+        .map(entry -> ValueFormats.unquote(entry.getValue()).strip());
+  }
+
+  private static Map<String, String> ownEntries(Map<?, ?> source) {
+    Map<Object, Object> all = new HashMap<>(source);
+    if (source instanceof Properties properties) {
+      properties
+          .stringPropertyNames()
+          .forEach(name -> all.putIfAbsent(name, properties.getProperty(name))); // its defaults
+    }
+    Map<String, String> own = new TreeMap<>();
+    all.forEach(
+        (key, value) -> {
+          Matcher name = OWN_NAME.matcher(String.valueOf(key));
+          if (name.matches() && !SERVICE_LINK.matcher(key + "=" + value).matches()) {
+            own.put(
+                name.group(1),
+                value instanceof Collection<?> items
+                    ? items.stream().map(String::valueOf).collect(Collectors.joining(","))
+                    : Objects.toString(value, ""));
+          }
+        });
+    return own;
+  }
+
+  /** A shared source, such as the environment, may hold the names of other programs. */
+  private void onUnknown(String name, String text, boolean isShared, Set<String> set) {
+    String closest = Typos.closest(name, known.keySet());
+    Optional<Option> row =
+        Options.TABLE.stream()
+            .filter(option -> isWithin(name, option) && !isReadSection(option))
+            .findFirst();
+    boolean isMode =
+        Names.distance(name, "replistore.mode") == 0 && text.equalsIgnoreCase(mode.name());
+    if (isMode
+        || Names.distance(name, "replistore.cluster") == 0
+        || (row.isPresent() && text.isEmpty())) {
+      return; // As under Spring, a client accepts a cluster name, and an empty value is unset.
+    }
+    String reason = row.map(this::whyUnread).orElseGet(() -> Typos.reason(name, closest));
+    boolean isItem = row.filter(option -> known.containsKey(option.property())).isPresent();
+    Typos.judge(
+        name, closest, reason, isShared && !isItem, !text.isEmpty() && !set.contains(closest));
+  }
+
+  /** Whether {@code name} is the option, an item of its list, or in its section. */
+  private static boolean isWithin(String name, Option option) {
+    boolean hasParts =
+        option.format() == Format.LIST
+            || option.property().matches(".*\\.(backup|config|gateway|registration)");
+    return name.matches(
+        "(?i)" + option.property().replaceAll("[.-]", "[._-]?") + (hasParts ? "([._\\[].*)?" : ""));
+  }
+
+  /** An unknown name in such a section is a typo, and no property of the starter. */
+  private boolean isReadSection(Option option) {
+    return known.keySet().stream().anyMatch(name -> name.startsWith(option.property() + "."));
+  }
+
+  private String whyUnread(Option option) {
+    if (option.format() == Format.SPRING) {
+      return "is only read by the Spring Boot starter; remove it, and configure that in code";
+    }
+    if (option.modes().contains(mode)) {
+      return "is an item of a list; set "
+          + option.property()
+          + " to all items, separated by commas";
+    }
+    return mode == StoreKind.CLIENT
+        ? "is a property of a member; remove it, or use replistore.client.*"
+        : "is a property of a client; remove it";
+  }
+
+  private Settings parse() {
+    Map<String, Object> values = new HashMap<>();
+    Map<String, String> shown = new TreeMap<>();
+    texts.forEach(
+        (name, written) -> {
+          String place = places.getOrDefault(name, "");
+          boolean isSecret = name.equals(Options.PASSWORD);
+          Format format = known.getOrDefault(name, Format.TEXT);
+          try {
+            String text = isSecret ? written : normalize(format, name, written, place);
+            shown.put(name, isSecret ? Typos.HIDDEN : withoutCredentials(name, text));
+            if (!text.isEmpty()) {
+              values.put(name, format.parse(name, text));
+            }
+          } catch (InvalidConfigException e) {
+            throw at(
+                place,
+                mayBePassword(name)
+                    ? new InvalidConfigException(name, Typos.HIDDEN, e.reason())
+                    : e);
+          }
+        });
+    return new Settings(mode, FormerProperties.rename(values, shown), shown, unread);
+  }
+
+  private static String normalize(Format format, String name, String written, String place) {
+    String text = ValueFormats.unquote(written);
+    requireLiteral(name, withoutCredentials(name, text));
+    return mayBePassword(name) ? text : format.normalize(name, text, place);
+  }
+
+  /** Users give a password in place of its file, so neither errors nor warnings show the value. */
+  static boolean mayBePassword(String name) {
+    return Names.letters(name).endsWith("passwordfile");
+  }
+
+  private static String withoutCredentials(String name, String text) {
+    return name.endsWith("endpoints") ? Typos.withoutCredentials(text) : text;
+  }
+
+  /**
+   * Rejects the syntax of other formats. The starter only warns, because its releases accept some.
+   */
+  private static void requireLiteral(String name, String text) {
+    if (text.contains("${") || text.contains("$(")) {
+      throw new InvalidConfigException(
+          name,
+          text,
+          "has an unresolved placeholder; write the value, or set it in the environment");
+    }
+    if (ValueFormats.hasComment(text)) {
+      throw new InvalidConfigException(name, text, "has a comment; move that to its own line");
+    }
+    if (text.matches("[“”‘’„].*|\"[^\"]*|'[^']*")) {
+      throw new InvalidConfigException(name, text, "has a curly or unmatched quote; remove it");
+    }
+  }
+}

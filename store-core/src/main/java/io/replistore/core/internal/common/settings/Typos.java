@@ -1,0 +1,57 @@
+package io.replistore.core.internal.common.settings;
+
+import io.replistore.api.error.InvalidConfigException;
+import io.replistore.api.internal.MessageText;
+import io.replistore.api.internal.Names;
+import java.util.Collection;
+import java.util.Comparator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Judges an unknown property. Its value is never shown, because it may be a secret. */
+public final class Typos {
+  public static final String HIDDEN = MessageText.MASK;
+
+  private static final Logger log = LoggerFactory.getLogger(Typos.class);
+
+  /** Longer than any property; limits the time that comparing a name takes. */
+  private static final int NAME_CHARS_MAX = 100;
+
+  /** The largest edit distance at which a property is suggested. */
+  private static final int SUGGESTION_DISTANCE = 3;
+
+  private Typos() {}
+
+  public static String closest(String name, Collection<String> known) {
+    String start = name.substring(0, Math.min(name.length(), NAME_CHARS_MAX));
+    return known.stream()
+        .min(Comparator.comparingInt(one -> Names.distance(one, start)))
+        .orElseThrow();
+  }
+
+  /**
+   * Rejects an unknown name, or logs it if it may be another program's.
+   *
+   * @param isShared whether other programs read its source too, such as the environment
+   * @param mayBeTypo whether the name is rejected even there, if it is one letter from {@code
+   *     closest}
+   */
+  public static void judge(
+      String name, String closest, String reason, boolean isShared, boolean mayBeTypo) {
+    if (!isShared || (mayBeTypo && Names.distance(closest, name) <= 1)) {
+      throw new InvalidConfigException(name, HIDDEN, reason);
+    }
+    log.warn("ignoring {}, which {}", name, reason);
+  }
+
+  public static String reason(String name, String closest) {
+    boolean isClose = Names.distance(closest, name) <= SUGGESTION_DISTANCE;
+    return "is not a known property (%s)"
+        .formatted(isClose ? "did you mean " + closest + "?" : "remove it");
+  }
+
+  /** {@code text} without the credentials of any URL in it. */
+  public static String withoutCredentials(String text) {
+    return text.replaceFirst("(?s)^(\\w+://)?.*@", "$1" + HIDDEN + "@");
+  }
+}

@@ -1,0 +1,137 @@
+package io.replistore.core.internal.common.settings;
+
+import io.replistore.api.error.InvalidConfigException;
+import io.replistore.api.internal.TypedText;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoUnit;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Parses durations and sizes. As in Spring, a number without a unit means milliseconds or bytes.
+ * That is rejected where the result is so small that the user must have meant another unit.
+ */
+public final class ValueFormats {
+  private static final Logger log = LoggerFactory.getLogger(ValueFormats.class);
+
+  private static final String BACKUP_EVERY = "replistore.backup.every";
+  private static final String CHECK_INTERVAL = "replistore.corruption-check-interval";
+  private static final Duration BACKUP_EVERY_MIN = Duration.ofMillis(100);
+
+  /** The smallest plausible number of milliseconds for a timeout. */
+  private static final long TIMEOUT_MILLIS_MIN = 50;
+
+  /** The same for the durations that people think of in minutes or hours. */
+  private static final Map<String, Long> PERIOD_MILLIS_MIN =
+      Map.of(
+          BACKUP_EVERY,
+          10_000L,
+          "replistore.history",
+          10_000L,
+          "replistore.autopilot-grace-period",
+          10_000L);
+
+  private static final long BYTES_MIN = 10_000;
+  private static final Pattern NUMBER = Pattern.compile("[+-]?[0-9]+");
+  private static final Pattern SIZE =
+      Pattern.compile("\\+?([0-9]+(?:\\.[0-9]+)?)(?:([KMGT])I?)?(B?)");
+  private static final Pattern BLANKS = Pattern.compile("^[\\h\\v]++|(?<![\\h\\v])[\\h\\v]++$");
+  private static final Pattern QUOTED = Pattern.compile("\"[^\"]*\"|'[^']*'");
+
+  private ValueFormats() {}
+
+  /** {@code text} without the blanks, also no-break spaces, and the quotes around it. */
+  public static String unquote(String text) {
+    String bare = BLANKS.matcher(text).replaceAll("");
+    return isQuoted(bare) ? bare.substring(1, bare.length() - 1).strip() : bare;
+  }
+
+  static boolean isQuoted(String text) {
+    return QUOTED.matcher(text).matches();
+  }
+
+  static boolean hasComment(String text) {
+    return text.matches("(.*\\h)?[#;].*");
+  }
+
+  static Duration duration(String name, String text) {
+    Duration value;
+    try {
+      value = TypedText.duration(NUMBER.matcher(text).matches() ? text + "ms" : text);
+    } catch (IllegalArgumentException | ArithmeticException | DateTimeParseException e) {
+      throw new InvalidConfigException(name, text, "must be a duration such as 500ms, 30s or 1h");
+    }
+    if (value.isNegative()) {
+      throw new InvalidConfigException(name, text, "must not be negative");
+    }
+    if (NUMBER.matcher(text).matches() && !value.isZero()) {
+      value = withoutUnit(name, text, value);
+    }
+    if (name.equals(BACKUP_EVERY) && value.compareTo(BACKUP_EVERY_MIN) < 0) {
+      throw new InvalidConfigException(name, text, "must be at least 100ms; the default is 1h");
+    }
+    return value;
+  }
+
+  /** For the time until a step that cannot be undone, so the unit must be explicit. */
+  static Duration durationOrNever(String name, String text) {
+    if (text.equalsIgnoreCase("never")) {
+      return ChronoUnit.FOREVER.getDuration();
+    }
+    if (!text.matches("(?i)0|[0-9]+(ms|[smhd])|P[0-9T].*")) {
+      throw new InvalidConfigException(name, text, "must be 0, never, or a duration such as 7d");
+    }
+    return duration(name, text);
+  }
+
+  private static Duration withoutUnit(String name, String text, Duration value) {
+    if (value.toMillis() < PERIOD_MILLIS_MIN.getOrDefault(name, TIMEOUT_MILLIS_MIN)) {
+      throw new InvalidConfigException(
+          name,
+          text,
+          "has no unit, so it would mean %1$s milliseconds; write %1$ss, %1$sm or %1$sh"
+              .formatted(text));
+    }
+    // Whole hours in seconds, such as 3600. A rejection would stop the members that run with it.
+    if (name.equals(CHECK_INTERVAL)
+        && value.toMillis() % 3600 == 0
+        && value.toMillisPart() != 0
+        && value.toMillis() <= 86_400) {
+      log.warn("{}={} has no unit and is read as seconds; add a unit", name, text);
+      return Duration.ofSeconds(value.toMillis());
+    }
+    if (PERIOD_MILLIS_MIN.containsKey(name) || name.equals(CHECK_INTERVAL)) {
+      log.warn("{}={} has no unit and is read as milliseconds; add a unit", name, text);
+    }
+    return value;
+  }
+
+  /** As in Spring, all units are powers of 1,024: 2GB, 2GiB, 2Gi and 2G are the same. */
+  static long size(String name, String text) {
+    Matcher size = SIZE.matcher(text.replace(" ", "").toUpperCase(Locale.ROOT));
+    if (!size.matches()) {
+      throw new InvalidConfigException(name, text, "must be a size such as 512MB or 2GiB");
+    }
+    int power = size.group(2) == null ? 0 : "KMGT".indexOf(size.group(2)) + 1;
+    BigDecimal number = new BigDecimal(size.group(1));
+    BigInteger bytes = number.multiply(BigDecimal.valueOf(1L << (10 * power))).toBigInteger();
+    if (bytes.bitLength() >= Long.SIZE) {
+      throw new InvalidConfigException(name, text, "is too large");
+    }
+    boolean hasUnit = power > 0 || !size.group(3).isEmpty();
+    if (!hasUnit && number.signum() > 0 && bytes.longValue() < BYTES_MIN) {
+      throw new InvalidConfigException(
+          name,
+          text,
+          "has no unit, so it would mean %1$s bytes; write %1$sMB or %1$sGB".formatted(text));
+    }
+    return bytes.longValue();
+  }
+}

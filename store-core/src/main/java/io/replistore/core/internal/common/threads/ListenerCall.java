@@ -1,0 +1,25 @@
+package io.replistore.core.internal.common.threads;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Calls listeners, mostly the application's, on shared threads. */
+public final class ListenerCall {
+  private static final Logger log = LoggerFactory.getLogger(ListenerCall.class);
+
+  private ListenerCall() {}
+
+  /**
+   * Runs {@code call} and logs anything it throws, including errors such as a failed assertion,
+   * because the thread is shared.
+   *
+   * @param listener describes the listener in the log
+   */
+  public static void run(String listener, Runnable call) {
+    try {
+      call.run();
+    } catch (Throwable e) {
+      log.warn("{} failed", listener, e);
+    }
+  }
+}

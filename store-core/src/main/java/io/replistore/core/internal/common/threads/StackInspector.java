@@ -1,0 +1,55 @@
+package io.replistore.core.internal.common.threads;
+
+import java.util.stream.Stream;
+
+/** Inspects the stack of a thread that runs application code. */
+public final class StackInspector {
+  private static final String[] OF_THE_JDK = {"java.", "javax.", "jdk.", "sun.", "com.sun."};
+  private static final String[] OF_THE_LIBRARY = {
+    "io.replistore.api.", "io.replistore.core.", "io.replistore.raft."
+  };
+
+  private StackInspector() {}
+
+  /**
+   * Whether {@code thread} is exiting the JVM. It then waits for the shutdown hooks, which may be
+   * closing the very store that would wait for it.
+   */
+  public static boolean isExiting(Thread thread) {
+    return Stream.of(thread.getStackTrace())
+        .anyMatch(
+            frame ->
+                frame.getClassName().equals("java.lang.Runtime")
+                    && frame.getMethodName().equals("exit"));
+  }
+
+  /**
+   * The frame at which {@code thread} entered application code. If the listener is a JDK method,
+   * that method.
+   */
+  static String entry(Thread thread) {
+    StackTraceElement[] frames = thread.getStackTrace();
+    String afterLibrary = "";
+    for (int i = frames.length - 1; i >= 0; i--) {
+      boolean isLibrary = isOf(frames[i], OF_THE_LIBRARY);
+      if (!isLibrary && !isOf(frames[i], OF_THE_JDK)) {
+        return text(frames[i]);
+      }
+      if (!isLibrary && i + 1 < frames.length && isOf(frames[i + 1], OF_THE_LIBRARY)) {
+        afterLibrary = text(frames[i]);
+      }
+    }
+    return afterLibrary;
+  }
+
+  private static String text(StackTraceElement frame) {
+    // Omit the class loader and module names that the frame's own toString() includes.
+    return new StackTraceElement(
+            frame.getClassName(), frame.getMethodName(), frame.getFileName(), frame.getLineNumber())
+        .toString();
+  }
+
+  private static boolean isOf(StackTraceElement frame, String[] prefixes) {
+    return Stream.of(prefixes).anyMatch(frame.getClassName()::startsWith);
+  }
+}

@@ -1,0 +1,62 @@
+package io.replistore.core.internal.engine;
+
+import io.replistore.api.cluster.TimingListener.Operation;
+import io.replistore.api.kv.TxnOptions;
+import io.replistore.api.kv.TxnRequest;
+import io.replistore.api.kv.TxnResult;
+import io.replistore.core.internal.engine.request.LocalReader;
+import io.replistore.core.internal.engine.request.RequestProposer;
+import io.replistore.core.internal.frontend.BlockingCalls;
+import io.replistore.core.internal.frontend.Callbacks;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+
+/** Commits transactions: read-only ones against the local state, all others through the log. */
+final class TxnCommitter {
+  private final LocalReader reader;
+  private final RequestProposer requests;
+  private final Duration defaultTimeout;
+
+  TxnCommitter(LocalReader reader, RequestProposer requests, Duration defaultTimeout) {
+    this.reader = reader;
+    this.requests = requests;
+    this.defaultTimeout = defaultTimeout;
+  }
+
+  RequestProposer requests() {
+    return requests;
+  }
+
+  TxnResult commit(TxnRequest request, TxnOptions options) {
+    requests.validator().checkTxn(request);
+    if (request.onlyReads()) {
+      Duration timeout = options.timeout().orElse(defaultTimeout);
+      return reader
+          .timings()
+          .measure(
+              Operation.TXN,
+              () -> {
+                BlockingCalls.forRead(reader.whenReady(options.consistency(), timeout), timeout);
+                return reader.txn(request);
+              });
+    }
+    return BlockingCalls.forWrite(requests.txn(request, options), TxnResult.class);
+  }
+
+  CompletableFuture<TxnResult> commitAsync(
+      TxnRequest request, TxnOptions options, Callbacks callbacks) {
+    requests.validator().checkTxn(request);
+    if (request.onlyReads()) {
+      Duration timeout = options.timeout().orElse(defaultTimeout);
+      return reader
+          .timings()
+          .measureLater(
+              Operation.TXN,
+              () ->
+                  callbacks.afterUsing(
+                      () -> reader.whenReady(options.consistency(), timeout),
+                      (ready, use) -> reader.txn(request, use)));
+    }
+    return callbacks.afterWrite(() -> requests.txn(request, options), TxnResult.class);
+  }
+}

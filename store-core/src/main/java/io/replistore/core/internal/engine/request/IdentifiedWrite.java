@@ -1,0 +1,76 @@
+package io.replistore.core.internal.engine.request;
+
+import io.replistore.api.error.UnavailableException;
+import io.replistore.api.internal.WriteId;
+import io.replistore.api.lease.LeaseId;
+import io.replistore.core.internal.common.value.Outcome;
+import io.replistore.core.internal.store.command.Command;
+import io.replistore.core.internal.store.command.RequestId;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+
+/**
+ * Proposes a write under the ID that its caller has chosen.
+ *
+ * @param history identifies this member's log; 0 while that is unknown
+ */
+record IdentifiedWrite(Proposer proposer, WriteId id, LongSupplier history) implements Proposer {
+  @Override
+  public CompletableFuture<Outcome> propose(Command command, Duration timeout) {
+    // A restore keeps the effect of a write, but not its outcome.
+    if (id.history() == 0 || id.history() != history.getAsLong()) {
+      return CompletableFuture.failedFuture(
+          new UnavailableException(
+              "the write's ID is of another cluster; this attempt was not applied"));
+    }
+    return proposer.propose(command, requestId(command), timeout).thenApply(IdentifiedWrite::known);
+  }
+
+  /**
+   * The same for all attempts, because the response to a duplicate grant is built from its command.
+   */
+  LeaseId leaseId() {
+    long mixed =
+        id.request().getMostSignificantBits() * 0x9E3779B97F4A7C15L
+            + id.request().getLeastSignificantBits();
+    return LeaseId.of(Math.max(1, mixed & Long.MAX_VALUE));
+  }
+
+  /** Includes the kind, because apply cannot replay an outcome for a command of another kind. */
+  private RequestId requestId(Command command) {
+    // These numbers must be the same in all releases.
+    int kind =
+        switch (command.unconditional().kind()) {
+          case PUT -> 0;
+          case DELETE -> 1;
+          case TXN -> 2;
+          case COMPACT -> 3;
+          case LEASE_GRANT -> 4;
+          case LEASE_REVOKE -> 5;
+          case CONDITIONAL,
+              LEASE_EXPIRE,
+              LEASE_CHECKPOINT,
+              LEASE_RENEW,
+              LEASE_TICK,
+              BEGIN_MEMBER_CHANGE,
+              SETTLE_MEMBER_CHANGE ->
+              throw new IllegalArgumentException("not a client's write: " + command.kind());
+        };
+    // No member's own counter reaches 2⁶².
+    long sequence =
+        ((8L + kind) << 59) | (id.request().getLeastSignificantBits() & ((1L << 59) - 1));
+    return new RequestId(id.request().getMostSignificantBits(), sequence, id.afterIndex());
+  }
+
+  private static Outcome known(Outcome outcome) {
+    if (outcome instanceof Outcome.ResponseLost lost) {
+      throw lost.failure();
+    }
+    if (outcome instanceof Outcome.Forgotten) {
+      throw new UnavailableException(
+          "the write's ID is older than the deduplication history; this attempt was not applied");
+    }
+    return outcome;
+  }
+}

@@ -1,0 +1,171 @@
+package io.replistore.core.internal.engine.request;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.replistore.api.kv.PutOptions;
+import io.replistore.api.lease.LeaseId;
+import io.replistore.core.internal.common.time.Deadline;
+import io.replistore.core.internal.common.value.Outcome;
+import io.replistore.core.internal.engine.state.LocalState;
+import io.replistore.core.internal.frontend.RequestValidator;
+import io.replistore.core.internal.frontend.TxnPuts;
+import io.replistore.core.internal.store.command.Command;
+import io.replistore.core.internal.store.command.RequestId;
+import io.replistore.core.internal.store.members.ClusterVersion;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Prepares the puts with a TTL for the log: it applies this member's limits to the TTL. While some
+ * member cannot read such puts, it grants ordinary leases first. The keys then expire as usual, but
+ * a lease outlasts a key that is overwritten.
+ */
+public final class KeyTtls implements Proposer.WithIds {
+  private static final Duration VERSION_POLL = Duration.ofMillis(10);
+
+  /** A new cluster gets its version right after its first election. */
+  private static final int VERSION_POLLS_MAX = 50;
+
+  private final LocalState state;
+  private final Proposer proposer;
+  private final ReadBarrier barrier;
+  private final Supplier<ClusterVersion> version;
+  private final RequestValidator validator;
+
+  KeyTtls(
+      LocalState state, Proposer proposer, ReadBarrier barrier, Supplier<ClusterVersion> version) {
+    this.state = state;
+    this.proposer = proposer;
+    this.barrier = barrier;
+    this.version = version;
+    validator = new RequestValidator(state.limits());
+  }
+
+  @Override
+  public CompletableFuture<Outcome> propose(
+      Command command, @Nullable RequestId id, Duration timeout) {
+    if (firstTtl(command).isEmpty()) {
+      return proposer.propose(command, id, timeout);
+    }
+    if (state.leaseMemory().isFull()
+        && !version.get().supports(ClusterVersion.Feature.LEASE_CLOCK)) {
+      return CompletableFuture.failedFuture(state.leaseMemory().rejection());
+    }
+    Command limited = map(command, put -> put.ttl().map(ttl -> put.ttl(granted(ttl))).orElse(put));
+    if (isSupported()) {
+      return proposer.propose(limited, id, timeout);
+    }
+    Deadline deadline = Deadline.after(timeout, state.ticker());
+    return barrier
+        .await(timeout)
+        .thenCompose(caughtUp -> whenVersionIsKnown(VERSION_POLLS_MAX))
+        .thenCompose(known -> proposeCompatibly(limited, id, deadline));
+  }
+
+  private Duration granted(Duration ttl) {
+    return Duration.ofMillis(validator.leaseTtlMillis(ttl));
+  }
+
+  private boolean isSupported() {
+    return version.get().supports(ClusterVersion.Feature.KEY_TTL);
+  }
+
+  private CompletableFuture<Void> whenVersionIsKnown(int polls) {
+    if (polls == 0 || version.get() != ClusterVersion.V0_1) {
+      return completedFuture(null);
+    }
+    CompletableFuture<Void> due = new CompletableFuture<>();
+    state.ticker().schedule(VERSION_POLL, () -> due.complete(null));
+    return due.thenCompose(none -> whenVersionIsKnown(polls - 1));
+  }
+
+  /** Replaces one TTL after the other by a lease, which the puts with that TTL share. */
+  private CompletableFuture<Outcome> proposeCompatibly(
+      Command command, @Nullable RequestId id, Deadline deadline) {
+    Optional<Duration> ttl = firstTtl(command);
+    if (ttl.isEmpty() || isSupported()) {
+      return proposer.propose(command, id, deadline.left());
+    }
+    LeaseId lease = RequestProposer.newLeaseId();
+    Command attached = map(command, put -> put.ttl().equals(ttl) ? put.lease(lease) : put);
+    return proposer
+        .propose(
+            new Command.LeaseGrant(lease, ttl.get().toMillis(), state.quota().bytes()),
+            deadline.left())
+        .thenCompose(
+            outcome ->
+                outcome instanceof Outcome.Rejected
+                    ? completedFuture(outcome)
+                    : proposeCompatibly(attached, id, deadline));
+  }
+
+  /** Whether {@code command} may grant, renew or checkpoint a lease. */
+  public static boolean setsDeadlines(Command command) {
+    return switch (command.kind()) {
+      case CONDITIONAL -> setsDeadlines(command.unconditional());
+      case PUT, TXN -> firstTtl(command).isPresent();
+      case LEASE_GRANT, LEASE_RENEW, LEASE_CHECKPOINT -> true;
+      case DELETE,
+          COMPACT,
+          LEASE_REVOKE,
+          LEASE_EXPIRE,
+          LEASE_TICK,
+          BEGIN_MEMBER_CHANGE,
+          SETTLE_MEMBER_CHANGE ->
+          false;
+    };
+  }
+
+  private static Optional<Duration> firstTtl(Command command) {
+    return switch (command.kind()) {
+      case CONDITIONAL -> firstTtl(command.unconditional());
+      case PUT -> ((Command.Put) command).op().options().ttl();
+      case TXN -> TxnPuts.firstTtl(((Command.Txn) command).request());
+      case DELETE,
+          COMPACT,
+          LEASE_GRANT,
+          LEASE_REVOKE,
+          LEASE_EXPIRE,
+          LEASE_CHECKPOINT,
+          LEASE_RENEW,
+          LEASE_TICK,
+          BEGIN_MEMBER_CHANGE,
+          SETTLE_MEMBER_CHANGE ->
+          Optional.empty();
+    };
+  }
+
+  /** {@code command} with {@code change} applied to the options of all its puts. */
+  private static Command map(Command command, UnaryOperator<PutOptions> change) {
+    return switch (command.kind()) {
+      case CONDITIONAL -> {
+        Command.Conditional conditional = (Command.Conditional) command;
+        yield new Command.Conditional(conditional.condition(), map(conditional.write(), change));
+      }
+      case PUT -> {
+        Command.Put put = (Command.Put) command;
+        yield new Command.Put(TxnPuts.map(put.op(), change), put.quotaBytes());
+      }
+      case TXN -> {
+        Command.Txn txn = (Command.Txn) command;
+        yield new Command.Txn(
+            TxnPuts.map(txn.request(), change), txn.responseBytesMax(), txn.quotaBytes());
+      }
+      case DELETE,
+          COMPACT,
+          LEASE_GRANT,
+          LEASE_REVOKE,
+          LEASE_EXPIRE,
+          LEASE_CHECKPOINT,
+          LEASE_RENEW,
+          LEASE_TICK,
+          BEGIN_MEMBER_CHANGE,
+          SETTLE_MEMBER_CHANGE ->
+          command;
+    };
+  }
+}

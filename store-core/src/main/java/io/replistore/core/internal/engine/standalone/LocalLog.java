@@ -1,0 +1,110 @@
+package io.replistore.core.internal.engine.standalone;
+
+import io.replistore.api.error.StoreException;
+import io.replistore.core.internal.common.value.Outcome;
+import io.replistore.core.internal.engine.request.Proposer;
+import io.replistore.core.internal.engine.state.LocalState;
+import io.replistore.core.internal.frontend.InFlightLimit;
+import io.replistore.core.internal.store.apply.LogEntry;
+import io.replistore.core.internal.store.apply.StateMachine;
+import io.replistore.core.internal.store.command.Command;
+import io.replistore.core.internal.store.command.RequestId;
+import java.time.Duration;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Applies the commands of a store without replication one after the other, in the order of the
+ * calls.
+ */
+final class LocalLog implements Proposer.WithIds {
+  private static final Logger log = LoggerFactory.getLogger(LocalLog.class);
+
+  /** There are no elections, so there is one term. */
+  static final long TERM = 1;
+
+  private final LocalState state;
+  private final LongFunction<OptionalLong> timeOfTerm;
+  private final AfterApply afterApply;
+  private final InFlightLimit pending;
+
+  /** Held by the thread that is applying. Fair, so that busy writers cannot starve others. */
+  private final ReentrantLock applying = new ReentrantLock(true);
+
+  LocalLog(LocalState state, LongFunction<OptionalLong> timeOfTerm, AfterApply afterApply) {
+    this.state = state;
+    this.timeOfTerm = timeOfTerm;
+    this.afterApply = afterApply;
+    this.pending = new InFlightLimit("pendingRequestsMax", state.limits().pendingRequestsMax());
+  }
+
+  @Override
+  public CompletableFuture<Outcome> propose(
+      Command command, @Nullable RequestId id, Duration timeout) {
+    return pending.admit(
+        () -> {
+          CompletableFuture<Outcome> outcome = proposeQuietly(command, id);
+          state.threads().dispatcher().settle();
+          return outcome;
+        });
+  }
+
+  /** Applies a command, and leaves it to the caller to settle the dispatcher. */
+  CompletableFuture<Outcome> proposeQuietly(Command command, @Nullable RequestId id) {
+    CompletableFuture<Outcome> outcome;
+    List<Runnable> afterwards;
+    applying.lock();
+    afterApply.begin();
+    try {
+      outcome = CompletableFuture.completedFuture(apply(command, id));
+    } catch (StoreException e) {
+      outcome = CompletableFuture.failedFuture(e);
+    } finally {
+      afterwards = afterApply.end();
+      applying.unlock();
+    }
+    afterwards.forEach(Runnable::run);
+    return outcome;
+  }
+
+  private Outcome apply(Command command, @Nullable RequestId id) {
+    state.serving().check();
+    StateMachine machine = state.machine();
+    LogEntry entry =
+        new LogEntry(machine.appliedIndex() + 1, TERM, command, id, true, timeOfTerm.apply(TERM));
+    try {
+      return machine.apply(List.of(entry)).get(0);
+    } catch (RuntimeException | Error e) {
+      // Catch errors too: the state may be partly changed, so nothing more may be applied to it.
+      log.error("failed to apply a command; stopping the store", e);
+      StoreException cause = StoreException.unexpected("a command cannot be applied", e);
+      state.fail(cause);
+      throw cause;
+    }
+  }
+
+  int pendingCount() {
+    return pending.count();
+  }
+
+  /** Whether the calling thread is applying a command and so must not call listeners. */
+  boolean isApplying() {
+    return applying.isHeldByCurrentThread();
+  }
+
+  /** Waits for the current command to be applied, and rejects all later ones. */
+  void stop() {
+    applying.lock();
+    try {
+      state.host().onClosed();
+    } finally {
+      applying.unlock();
+    }
+  }
+}

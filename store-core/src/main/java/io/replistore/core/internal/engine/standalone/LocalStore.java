@@ -1,0 +1,259 @@
+package io.replistore.core.internal.engine.standalone;
+
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.StoreLimits;
+import io.replistore.api.Term;
+import io.replistore.api.cluster.MemberId;
+import io.replistore.api.maintenance.AutoCompaction;
+import io.replistore.core.internal.common.memory.MemoryBudget;
+import io.replistore.core.internal.common.threads.Dispatcher;
+import io.replistore.core.internal.common.threads.StateThreads;
+import io.replistore.core.internal.common.threads.StoreThreads;
+import io.replistore.core.internal.common.util.Closer;
+import io.replistore.core.internal.common.util.ThreadFailures;
+import io.replistore.core.internal.common.util.Upkeep;
+import io.replistore.core.internal.common.value.Outcome;
+import io.replistore.core.internal.engine.LocalMetrics;
+import io.replistore.core.internal.engine.StoreEngine;
+import io.replistore.core.internal.engine.compaction.QuotaManager;
+import io.replistore.core.internal.engine.request.LeaseAuthority;
+import io.replistore.core.internal.engine.request.LessorAuthority;
+import io.replistore.core.internal.engine.request.Proposer;
+import io.replistore.core.internal.engine.request.ReadBarrier;
+import io.replistore.core.internal.engine.state.LessorListener;
+import io.replistore.core.internal.engine.state.LocalState;
+import io.replistore.core.internal.engine.state.StandaloneHost;
+import io.replistore.core.internal.frontend.StoreSettings;
+import io.replistore.core.internal.store.command.Command;
+import io.replistore.core.internal.store.lease.Lessor;
+import io.replistore.core.internal.store.lease.LessorOptions;
+import io.replistore.core.internal.store.storage.OrderedStorage;
+import io.replistore.core.internal.store.storage.memory.InMemoryStorage;
+import io.replistore.core.time.ManualTicker;
+import io.replistore.core.time.Ticker;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Timer;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+
+/** A single-member store without replication: proposals are applied immediately. */
+public final class LocalStore {
+  private static final MemberId SELF = MemberId.of("local");
+  private static final long CACHE_BYTES_MAX = 16L << 20;
+
+  /** Long, because there is no next leader, and a test may advance its clock by years. */
+  private static final Duration CLOCK_INTERVAL = Duration.ofMinutes(5);
+
+  private static final ReadBarrier NO_BARRIER = timeout -> CompletableFuture.completedFuture(null);
+
+  private final Closer closer = new Closer();
+  private final CallerRunsDispatcher inline = new CallerRunsDispatcher();
+  private final Optional<StoreThreads> threads;
+  private final Lessor lessor;
+  private final LocalState state;
+  private final LocalLog log;
+  private final StoreEngine engine;
+
+  private LocalStore(
+      OrderedStorage storage,
+      StoreSettings settings,
+      Optional<Ticker> given,
+      AutoCompaction autoCompaction) {
+    StoreLimits limits = settings.limits();
+    MemoryBudget memory = settings.memory();
+    ThreadFailures failures = new ThreadFailures();
+    try (ThreadFailures.Scope unused = failures.enter()) {
+      threads =
+          given.isPresent()
+              ? Optional.empty()
+              : Optional.of(new StoreThreads("replistore-", 1, () -> {}));
+      Ticker clock = given.orElseGet(() -> threads.orElseThrow().ticker());
+      closer.add(() -> threads.ifPresent(StoreThreads::close));
+      closer.add(inline::settle);
+      Dispatcher dispatcher = threads.map(t -> t.ofState().dispatcher()).orElse(inline);
+      AfterApply afterApply = new AfterApply();
+      Ticker ticker = new SettlingTicker(clock, dispatcher);
+      // With a manual clock the smallest tick costs nothing, and leases expire exactly on time.
+      LessorOptions options =
+          LessorOptions.DEFAULT
+              .withExpireIdsMax(limits.leasesPerExpiryMax())
+              .withClock(CLOCK_INTERVAL, memory.renewedLeases());
+      options = given.isPresent() ? options.withTick(Duration.ofMillis(1)) : options;
+      lessor = new Lessor(ticker, this::propose, options);
+      state =
+          new LocalState(
+              SELF,
+              limits,
+              storage,
+              memory.withCacheBytes(Math.min(memory.cacheBytes(), CACHE_BYTES_MAX)),
+              ticker,
+              threads
+                  .map(StoreThreads::ofState)
+                  .orElseGet(() -> new StateThreads(dispatcher, afterApply)),
+              new LessorListener(lessor),
+              new StandaloneHost());
+      closer.add(state::close);
+      log = new LocalLog(state, lessor::timeNanos, afterApply);
+      // Runs before the watchers end: closing waits for running listeners, and any writes they make
+      // meanwhile are rejected immediately instead of blocking.
+      closer.add(log::stop);
+      closer.add(lessor::close);
+      lessor.promote(action -> LessorListener.forEachTracked(state, action), Duration.ZERO);
+      lessor.startClock(LocalLog.TERM, LessorListener.schedule(state), Duration.ZERO);
+      QuotaManager quota =
+          new QuotaManager(
+              autoCompaction,
+              storage instanceof InMemoryStorage ? MemoryBudget.inMemoryBytes() : 0,
+              state,
+              log,
+              NO_BARRIER,
+              lessor::isInCharge,
+              settings.requestTimeout());
+      closer.add(quota::close);
+      closer.add(() -> threads.ifPresent(StoreThreads::beginClosing));
+      engine = newEngine(quota.writes(), settings);
+      closer.add(failures::close);
+      failures.stopBy(error -> state.onStopped());
+    } catch (RuntimeException | Error e) {
+      closer.run();
+      throw e;
+    }
+  }
+
+  /**
+   * Opens a store on {@code storage} and takes ownership of it.
+   *
+   * @param ticker the time source; if the caller supplies one, the store has no threads
+   */
+  public static ReplicatedStore open(
+      OrderedStorage storage, StoreLimits limits, Optional<Ticker> ticker) {
+    return open(storage, limits, ticker, AutoCompaction.off(), MemoryBudget.onHeap());
+  }
+
+  /** Opens a store with automatic compaction and a memory budget. */
+  public static ReplicatedStore open(
+      OrderedStorage storage,
+      StoreLimits limits,
+      Optional<Ticker> ticker,
+      AutoCompaction autoCompaction,
+      MemoryBudget memory) {
+    return open(storage, new StoreSettings(limits, memory), ticker, autoCompaction);
+  }
+
+  /** Opens a store with all options. */
+  public static ReplicatedStore open(
+      OrderedStorage storage,
+      StoreSettings settings,
+      Optional<Ticker> ticker,
+      AutoCompaction autoCompaction) {
+    return new LocalStore(storage, settings, ticker, autoCompaction).engine;
+  }
+
+  private StoreEngine newEngine(Proposer writes, StoreSettings settings) {
+    Executor callbacks = threads.<Executor>map(StoreThreads::callbacks).orElse(this::callInline);
+    Executor ownCallbacks = threads.<Executor>map(StoreThreads::dispatch).orElse(this::callInline);
+    Executor listeners =
+        threads.<Executor>map(t -> t.ofState().listeners()).orElse(this::callInline);
+    LeaseAuthority leases =
+        new LessorAuthority(state, lessor, () -> new Term(LocalLog.TERM), this::runAndSettle);
+    StoreEngine.Metrics metrics = new LocalMetrics(state, log::pendingCount);
+    return new StoreEngine(
+        state,
+        settings,
+        new StoreEngine.Seams(
+            writes,
+            NO_BARRIER,
+            () -> leases,
+            new SingleMemberCluster(state, listeners),
+            () -> metrics,
+            callbacks,
+            ownCallbacks,
+            closer::run,
+            () -> threads.map(StoreThreads::isInside).orElse(false)));
+  }
+
+  /**
+   * Runs a callback in a store without threads: immediately, but never while a command is being
+   * applied.
+   */
+  private void callInline(Runnable task) {
+    inline.execute(task);
+    if (!log.isApplying()) {
+      inline.settle();
+    }
+  }
+
+  /** Listeners are called afterwards: a renewal by one of them would wait for this proposal. */
+  private CompletableFuture<Outcome> propose(Command command) {
+    return log.proposeQuietly(command, null);
+  }
+
+  private void runAndSettle(Runnable task) {
+    task.run();
+    inline.settle();
+  }
+
+  /**
+   * A clock that settles the dispatcher after each task, so that listeners are called before a
+   * test's call of {@code advance} returns.
+   */
+  private record SettlingTicker(Ticker clock, Dispatcher dispatcher) implements Ticker {
+
+    @Override
+    public long nanos() {
+      return clock.nanos();
+    }
+
+    @Override
+    public long epochMillis() {
+      return clock.epochMillis();
+    }
+
+    @Override
+    public Timer schedule(Duration delay, Runnable task) {
+      // Another ticker may pass its tasks on to a manual one, but can have a wall clock that jumps.
+      return clock.schedule(
+          delay,
+          clock instanceof ManualTicker && task instanceof Upkeep upkeep
+              ? new SettlingUpkeep(upkeep, this)
+              : () -> run(task));
+    }
+
+    void run(Runnable task) {
+      try {
+        task.run();
+      } finally {
+        dispatcher.settle();
+      }
+    }
+  }
+
+  private record SettlingUpkeep(Upkeep task, SettlingTicker ticker) implements Upkeep {
+
+    @Override
+    public void run() {
+      ticker.run(task);
+    }
+
+    @Override
+    public long intervalNanos() {
+      return task.intervalNanos();
+    }
+
+    @Override
+    public long idleUntilNanos() {
+      return task.idleUntilNanos();
+    }
+
+    @Override
+    public long latestRunNanos() {
+      return task.latestRunNanos();
+    }
+
+    @Override
+    public void onOmitted(long lastNanos) {
+      task.onOmitted(lastNanos);
+    }
+  }
+}

@@ -1,0 +1,32 @@
+package io.replistore.core.internal.engine.state;
+
+import io.replistore.api.KeyRange;
+import io.replistore.core.internal.store.mvcc.EventReader;
+import io.replistore.core.internal.store.mvcc.EventSelection;
+import io.replistore.core.internal.store.mvcc.MvccStore;
+import io.replistore.core.internal.store.watch.EventFilter;
+import io.replistore.core.internal.store.watch.EventHistory;
+
+/** The history of a multi-version store, as watchers read it. */
+final class StoreEventHistory implements EventHistory {
+  private final MvccStore store;
+  private final EventReader reader;
+
+  StoreEventHistory(MvccStore store) {
+    this.store = store;
+    this.reader = new EventReader(store);
+  }
+
+  @Override
+  public long currentRevision() {
+    return store.revision();
+  }
+
+  @Override
+  public Page read(KeyRange range, long from, EventFilter filter, int eventsMax) {
+    EventSelection selection =
+        new EventSelection(range, filter.puts(), filter.deletes(), filter.previous());
+    EventReader.Page page = reader.read(selection, from, eventsMax);
+    return new Page(page.events(), page.next());
+  }
+}

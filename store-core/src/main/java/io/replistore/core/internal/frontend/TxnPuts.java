@@ -1,0 +1,64 @@
+package io.replistore.core.internal.frontend;
+
+import io.replistore.api.kv.Op;
+import io.replistore.api.kv.PutOptions;
+import io.replistore.api.kv.TxnRequest;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/** Finds and changes the puts of a transaction, in both branches and at any depth. */
+public final class TxnPuts {
+  private TxnPuts() {}
+
+  public static Optional<Duration> firstTtl(TxnRequest request) {
+    Optional<Duration> ttl = firstTtl(request.success());
+    return ttl.isPresent() ? ttl : firstTtl(request.failure());
+  }
+
+  private static Optional<Duration> firstTtl(List<Op> ops) {
+    for (Op op : ops) {
+      Optional<Duration> ttl = Optional.empty();
+      if (op instanceof Op.Put put) {
+        ttl = put.options().ttl();
+      } else if (op instanceof Op.Nested nested) {
+        ttl = firstTtl(nested.request());
+      }
+      if (ttl.isPresent()) {
+        return ttl;
+      }
+    }
+    return Optional.empty();
+  }
+
+  public static Stream<Op.Put> all(TxnRequest request) {
+    return Stream.concat(request.success().stream(), request.failure().stream())
+        .flatMap(
+            op -> {
+              if (op instanceof Op.Nested nested) {
+                return all(nested.request());
+              }
+              return op instanceof Op.Put put ? Stream.of(put) : Stream.empty();
+            });
+  }
+
+  public static TxnRequest map(TxnRequest request, UnaryOperator<PutOptions> change) {
+    UnaryOperator<Op> ofOp =
+        op -> {
+          if (op instanceof Op.Nested nested) {
+            return new Op.Nested(map(nested.request(), change));
+          }
+          return op instanceof Op.Put put ? map(put, change) : op;
+        };
+    return new TxnRequest(
+        request.compares(),
+        request.success().stream().map(ofOp).toList(),
+        request.failure().stream().map(ofOp).toList());
+  }
+
+  public static Op.Put map(Op.Put put, UnaryOperator<PutOptions> change) {
+    return new Op.Put(put.key(), put.value(), change.apply(put.options()));
+  }
+}

@@ -1,0 +1,493 @@
+package io.replistore.core.internal.recipes.config;
+
+import io.replistore.api.Bytes;
+import io.replistore.api.KeyRange;
+import io.replistore.api.KeyValue;
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.Revision;
+import io.replistore.api.admin.ConfigSetting;
+import io.replistore.api.cluster.Subscription;
+import io.replistore.api.config.ConfigEdit;
+import io.replistore.api.config.ConfigListener;
+import io.replistore.api.config.ConfigOptions;
+import io.replistore.api.config.ConfigReader;
+import io.replistore.api.config.ConfigRejection;
+import io.replistore.api.config.ConfigVersion;
+import io.replistore.api.config.ConfigView;
+import io.replistore.api.error.ConfigRejectedException;
+import io.replistore.api.error.InvalidArgumentException;
+import io.replistore.api.error.LimitExceededException;
+import io.replistore.api.error.StoreException;
+import io.replistore.api.error.UnavailableException;
+import io.replistore.api.internal.InvalidChange;
+import io.replistore.api.kv.RangeResult;
+import io.replistore.api.view.LiveView;
+import io.replistore.api.view.ViewListener;
+import io.replistore.api.view.ViewSnapshot;
+import io.replistore.api.view.ViewUpdate;
+import io.replistore.core.internal.common.threads.Tasks;
+import io.replistore.core.internal.recipes.runtime.RecipeContext;
+import io.replistore.core.internal.recipes.runtime.RecipeStore;
+import io.replistore.core.internal.recipes.runtime.RequestFailures;
+import io.replistore.core.internal.recipes.session.SessionSource;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A configuration on top of a live view. Several threads may find new content, and each passes it
+ * to the reader; the newest content wins.
+ */
+public final class StoreConfig<T> implements ConfigView<T> {
+  private static final Logger log = LoggerFactory.getLogger(StoreConfig.class);
+
+  private static final long ENTRIES_MAX = 10_000;
+  private static final long BYTES_MAX = 16L << 20;
+
+  private final Bytes prefix;
+  private final ConfigReader<T> reader;
+  private final ConfigUpdater<T> updater;
+
+  private final LastValid<T> lastValid;
+  private final RejectedConfigs monitored;
+  private final ConfigListeners<T> listeners;
+  private final LiveView view;
+  private final ConfigHistories histories;
+  private final Optional<HistoryRecorder> recorder;
+  private final UnreadKeys unread;
+  private final ChangeEvents changes;
+  private final Executor callbacks;
+  private final RecipeStore scope;
+  private final ConfigOptions options;
+  private final Object lock = new Object();
+
+  /** Written with the lock held. The reader is called without the lock. */
+  private volatile ConfigState<T> known = ConfigState.nothing();
+
+  /** Whether {@link #known} comes from the live view, and not from the local data at startup. */
+  private volatile boolean isLive;
+
+  /** Why the live view gave up on content that is too large. */
+  private volatile @Nullable ConfigRejection tooLarge;
+
+  /** Null if the application uses each version as soon as the view accepts it. */
+  private volatile @Nullable Use<T> use;
+
+  private record Use<T>(
+      ConfigVersion<T> version, boolean isBehind, @Nullable ConfigRejection rejection) {}
+
+  /**
+   * Reads the configuration from the data of this member, and starts following its changes.
+   *
+   * @throws InvalidArgumentException if {@code prefix} is empty
+   */
+  public StoreConfig(
+      ReplicatedStore store,
+      Bytes prefix,
+      ConfigReader<T> reader,
+      ConfigOptions options,
+      SessionSource sessions) {
+    checkPrefix(prefix);
+    RecipeContext context = sessions.context();
+    this.prefix = prefix;
+    this.scope = sessions.store();
+    this.options = options;
+    this.reader = Objects.requireNonNull(reader, "reader");
+    this.callbacks = context.async().threads();
+    this.lastValid = new LastValid<>(store.kv(), store.cluster(), new HistoryKeys(prefix), reader);
+    this.monitored = RejectedConfigs.of(sessions);
+    KeyRange range = KeyRange.prefix(prefix);
+    StoredValues local = readLocal(store, range);
+    logRejection(known);
+    this.listeners = new ConfigListeners<>(context.listeners());
+    listeners.begin(known);
+    this.view = store.watch().view(range, o -> o.entriesMax(ENTRIES_MAX).bytesMax(BYTES_MAX));
+    this.histories = ConfigHistories.of(sessions);
+    this.recorder = histories.open(sessions, prefix, options, local);
+    this.updater = new ConfigUpdater<>(store, prefix, reader, view, context.limits(), recorder);
+    this.unread =
+        new UnreadKeys(
+            prefix,
+            context,
+            () -> known.unread(),
+            () -> monitored.viewsIn(sessions.store()).stream().map(StoreConfig::unread).toList());
+    this.changes = new ChangeEvents(prefix, context.events());
+    monitored.add(this, sessions.store());
+    view.addListener(new Following());
+  }
+
+  static void checkPrefix(Bytes prefix) {
+    if (prefix.isEmpty()) {
+      throw new InvalidArgumentException("prefix", "", "must have at least 1 byte");
+    }
+  }
+
+  /** Evaluates this member's data. During a repair it has none, like a new member. */
+  private StoredValues readLocal(ReplicatedStore store, KeyRange range) {
+    List<KeyValue> entries = List.of();
+    Revision revision = Revision.ZERO;
+    try {
+      RangeResult local = store.kv().range(range, o -> o.serializable());
+      entries = local.keyValues();
+      revision = local.revision();
+    } catch (UnavailableException e) {
+      if (!RequestFailures.hasNoResponse(e)) {
+        throw e;
+      }
+    }
+    StoredValues stored = StoredValues.of(prefix, revision, entries);
+    known = evaluate(stored, known, false);
+    return stored;
+  }
+
+  private ConfigState<T> evaluate(StoredValues stored, ConfigState<T> before, boolean wasLive) {
+    ConfigContent content = stored.content();
+    Revision revision = stored.revision();
+    long number = before.number() + 1;
+    TrackedValues values = new TrackedValues(content);
+    try {
+      ConfigVersion<T> version = new ConfigVersion<>(ConfigContent.read(values, reader), revision);
+      return new ConfigState<>(
+          number,
+          stored,
+          Optional.of(new ValidContent<>(version, content, values.finished())),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.of(values));
+    } catch (RuntimeException e) {
+      boolean isReread = before.valid().isPresent() && isSame(stored, before.stored());
+      return new ConfigState<>(
+          number,
+          stored,
+          isReread || isDeleted(content)
+              ? before.valid()
+              : lastValid.before(stored, before, wasLive),
+          Optional.of(new ConfigRejection(revision, e)),
+          Optional.of(new ConfigRejection(revision, MaskedFailure.of(e, content))),
+          Optional.of(values));
+    }
+  }
+
+  private static boolean isSame(StoredValues first, StoredValues second) {
+    return first.revision().equals(second.revision()) && first.content().equals(second.content());
+  }
+
+  /**
+   * A deleted configuration leaves no valid version behind, unless the application needs it to
+   * start.
+   */
+  private boolean isDeleted(ConfigContent content) {
+    return content.isEmpty() && !(reader instanceof RequiredConfigReader);
+  }
+
+  /**
+   * Accepts or rejects the view's current content, unless it has none yet or that was done already.
+   * The snapshot is read after the state that it replaces, so it is never the older of the two.
+   */
+  private void process() {
+    while (true) {
+      boolean wasLive = isLive; // read before the state, which is written first
+      ConfigState<T> before = known;
+      StoredValues stored = StoredValues.of(prefix, view.snapshot());
+      boolean isNewer = !isSame(stored, before.stored());
+      if ((!isNewer && isLive) || stored.revision().equals(Revision.ZERO)) {
+        return;
+      }
+      ConfigState<T> next = isNewer ? evaluate(stored, before, wasLive).reusing(before) : before;
+      if (install(before, next)) {
+        if (isNewer) {
+          logRejection(next);
+        }
+        keepValidVersion(next);
+        recorder.ifPresent(history -> history.observe(stored));
+        unread.checkLater();
+        return;
+      }
+    }
+  }
+
+  /** Replaces the state; false if another thread has done so since {@code before} was read. */
+  @SuppressWarnings("ReferenceEquality")
+  private boolean install(ConfigState<T> before, ConfigState<T> next) {
+    synchronized (lock) {
+      if (known != before || (isLive && next == before)) {
+        return false;
+      }
+
+      known = next;
+      isLive = true;
+      return true;
+    }
+  }
+
+  /**
+   * Passes the known content to the reader again. For the Spring Boot starter, whose readers also
+   * depend on the application's environment.
+   */
+  @SuppressWarnings("ReferenceEquality")
+  public void reread() {
+    while (true) {
+      boolean wasLive = isLive;
+      ConfigState<T> before = known;
+      ConfigState<T> next = evaluate(before.stored(), before, wasLive).reusing(before);
+      synchronized (lock) {
+        if (known != before) {
+          continue;
+        }
+        known = next;
+      }
+      logRejection(next);
+      if (wasLive) {
+        keepValidVersion(next);
+      }
+      listeners.report(next);
+      return;
+    }
+  }
+
+  private void keepValidVersion(ConfigState<T> state) {
+    boolean isNeeded = state.rejected().isPresent() && !isDeleted(state.stored().content());
+    if (!isNeeded || state.valid().isPresent()) {
+      Optional<ValidContent<?>> substitute =
+          isNeeded ? Optional.of(state.valid().orElseThrow()) : Optional.empty();
+      recorder.ifPresent(history -> history.judge(state.stored(), substitute));
+    }
+  }
+
+  /** A caller that has awaited a rejection may compact or restart next. */
+  private CompletableFuture<Void> processAndSave() {
+    process();
+    ConfigState<T> state = known;
+    if (state.rejected().isEmpty() || recorder.isEmpty()) {
+      return CompletableFuture.completedFuture(null);
+    }
+    keepValidVersion(state); // The thread that has installed the state may not have done so yet.
+    return recorder
+        .get()
+        .flush()
+        .thenRunAsync(() -> {}, task -> Tasks.executeOrRun(callbacks, task));
+  }
+
+  private void logRejection(ConfigState<T> state) {
+    state
+        .reason()
+        .ifPresent(
+            reason ->
+                log.warn(
+                    "configuration rejected; {} prefix={} revision={} reason={}",
+                    state
+                        .current()
+                        .map(valid -> "that of revision " + valid.revision() + " is in effect")
+                        .orElse("no valid one is known, so reading it fails"),
+                    prefix,
+                    state.revision(),
+                    reason));
+  }
+
+  private final class Following implements ViewListener {
+    @Override
+    public void onChanged(ViewUpdate update) {
+      follow();
+      changes.onChanged(update, known);
+    }
+
+    @Override
+    public void onReady(ViewSnapshot snapshot) {
+      follow(); // onChanged is not called for empty content
+    }
+
+    @Override
+    public void onRelisted(ViewSnapshot snapshot) {
+      process();
+    }
+
+    private void follow() {
+      process();
+      listeners.report(known);
+    }
+
+    @Override
+    public void onClosed(@Nullable StoreException failure) {
+      if (failure instanceof LimitExceededException) {
+        tooLarge = new ConfigRejection(known.revision(), failure);
+      }
+      stopBackgroundWork();
+      listeners.close(failure);
+    }
+  }
+
+  private void stopBackgroundWork() {
+    unread.close();
+    recorder.ifPresent(histories::close);
+  }
+
+  /**
+   * Throws if the reader rejects {@code content}. The message omits values, because it is logged.
+   */
+  void validate(ConfigContent content) {
+    try {
+      content.readBy(reader);
+    } catch (RuntimeException e) {
+      String reason =
+          "a view rejects these values; nothing was changed: " + RejectionText.of(e, content);
+      throw new ConfigRejectedException(
+          ConfigUpdater.subject(prefix),
+          new InvalidChange(reason, MaskedFailure.of(e, content), StoreException.describe(e)));
+    }
+  }
+
+  /** Why the view rejects the stored values, without these values. */
+  Optional<String> reason() {
+    Optional<String> ofReader =
+        Optional.ofNullable(tooLarge)
+            .map(rejection -> RejectionText.of(rejection.cause()))
+            .or(known::reason);
+    return Stream.of(ofReader, rejectionOfUse().map(why -> RejectionText.of(why.cause())))
+        .flatMap(Optional::stream)
+        .reduce((first, second) -> first + "; " + second);
+  }
+
+  Optional<ValidContent<T>> valid() {
+    return known.valid();
+  }
+
+  /**
+   * How the reader uses the valid values.
+   *
+   * @param content empty if there are none
+   */
+  record Reading(Optional<ConfigContent> content, List<ConfigSetting> settings) {}
+
+  Reading reading() {
+    ConfigState<T> state = known;
+    // Without valid values, the names up to the failure are those that an operator must set.
+    TrackedValues tracked =
+        state.valid().map(ValidContent::tracked).or(state::tracked).orElseThrow();
+    return new Reading(state.valid().map(ValidContent::content), tracked.settings());
+  }
+
+  /** Completes when the view has accepted or rejected {@code stored}. */
+  CompletableFuture<Void> catchUp(StoredValues stored) {
+    return stored.prefix().equals(prefix) && stored.content().equals(known.stored().content())
+        ? CompletableFuture.completedFuture(null)
+        : await(stored.revision());
+  }
+
+  /**
+   * Sets the version in effect. For the Spring Boot starter, whose beans copy the values.
+   *
+   * @param isBehind whether some beans lack the current values, even if {@code version} has them
+   * @param rejection why the application rejects values that its reader accepts
+   */
+  public void reportUse(
+      ConfigVersion<T> version, boolean isBehind, @Nullable ConfigRejection rejection) {
+    use = new Use<>(version, isBehind, rejection);
+  }
+
+  /** The reader's rejection, unmasked for operators, and then that of the application. */
+  List<ConfigRejection> rejections() {
+    return Stream.of(Optional.ofNullable(tooLarge).or(known::rejected), rejectionOfUse())
+        .flatMap(Optional::stream)
+        .distinct()
+        .toList();
+  }
+
+  private Optional<ConfigRejection> rejectionOfUse() {
+    return Optional.ofNullable(use).map(Use::rejection);
+  }
+
+  /** The version in {@code history} that the application uses. */
+  Optional<Revision> inEffect(ConfigHistory history) {
+    Use<T> now = use;
+    return valid()
+        .map(
+            valid ->
+                now == null
+                        || (!now.isBehind()
+                            && now.version().value().equals(valid.version().value()))
+                    ? history.versionOf(valid)
+                    : history.versionAt(now.version().revision()));
+  }
+
+  /** Begins a start of {@code application}. The view must have a valid version. */
+  public StartedVersions<T> startedVersions(String application) {
+    return new StartedVersions<>(
+        this, known, scope, application, recorder.isPresent() && options.historyVersions() > 0);
+  }
+
+  public ReplicatedStore store() {
+    return updater.store();
+  }
+
+  boolean isLive() {
+    return isLive;
+  }
+
+  Optional<HistoryRecorder> recorder() {
+    return recorder;
+  }
+
+  UnreadKeys unread() {
+    return unread;
+  }
+
+  @Override
+  public Bytes prefix() {
+    return prefix;
+  }
+
+  @Override
+  public ConfigVersion<T> current() {
+    ConfigState<T> now = known;
+    return now.current().orElseThrow(() -> unavailable(now));
+  }
+
+  private UnavailableException unavailable(ConfigState<?> state) {
+    RuntimeException cause = state.masked().orElseThrow().cause();
+    return new UnavailableException(
+        "the configuration under "
+            + prefix
+            + " is invalid, and no earlier valid one is known; correct the stored values: "
+            + state.reason().orElseThrow(),
+        cause);
+  }
+
+  @Override
+  public Optional<ConfigRejection> rejected() {
+    return Optional.ofNullable(tooLarge).or(known::masked).or(this::rejectionOfUse);
+  }
+
+  @Override
+  public CompletableFuture<Void> ready() {
+    return view.ready().thenCompose(reached -> processAndSave());
+  }
+
+  @Override
+  public CompletableFuture<Void> await(Revision revision) {
+    return view.await(revision).thenCompose(reached -> processAndSave());
+  }
+
+  @Override
+  public ConfigVersion<T> change(Consumer<ConfigEdit> edit) {
+    return updater.make(Objects.requireNonNull(edit, "edit"));
+  }
+
+  @Override
+  public Subscription addListener(ConfigListener<T> listener) {
+    return listeners.add(Objects.requireNonNull(listener, "listener"));
+  }
+
+  @Override
+  public void close() {
+    monitored.remove(this);
+    stopBackgroundWork();
+    view.close();
+  }
+}

@@ -1,0 +1,142 @@
+package io.replistore.core.internal.recipes.keyspace;
+
+import io.replistore.api.Bytes;
+import io.replistore.api.KeyRange;
+import io.replistore.api.KeyValue;
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.Revision;
+import io.replistore.api.codec.Codec;
+import io.replistore.api.keyspace.Entries;
+import io.replistore.api.keyspace.Entry;
+import io.replistore.api.keyspace.KeyQuery;
+import io.replistore.api.keyspace.KeySpace;
+import io.replistore.api.keyspace.KeySpaceView;
+import io.replistore.api.keyspace.KeySpaceWatcher;
+import io.replistore.api.kv.Compare;
+import io.replistore.api.kv.GetOptions;
+import io.replistore.api.kv.Op;
+import io.replistore.api.kv.PutOptions;
+import io.replistore.api.kv.RangeOptions;
+import io.replistore.api.kv.RangeOptions.Projection;
+import io.replistore.api.kv.RangeResult;
+import io.replistore.api.kv.TxnResult;
+import io.replistore.api.view.ViewOptions;
+import io.replistore.api.watch.WatchOptions;
+import io.replistore.api.watch.Watcher;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/** Keys and values of the application's types in a store of bytes. */
+public final class StoreKeySpace<K, V> implements KeySpace<K, V> {
+  private final ReplicatedStore store;
+  private final EntryCodec<K, V> coding;
+
+  /** The keys of {@code store} that begin with {@code prefix}, which may be empty. */
+  public StoreKeySpace(ReplicatedStore store, Bytes prefix, Codec<K> keys, Codec<V> values) {
+    this.store = store;
+    this.coding =
+        new EntryCodec<>(
+            Objects.requireNonNull(prefix, "prefix"),
+            Objects.requireNonNull(keys, "keys"),
+            Objects.requireNonNull(values, "values"));
+  }
+
+  @Override
+  public Bytes prefix() {
+    return coding.prefix();
+  }
+
+  @Override
+  public KeyRange range() {
+    return coding.all();
+  }
+
+  @Override
+  public Bytes keyOf(K key) {
+    return coding.keyOf(key);
+  }
+
+  @Override
+  public Bytes valueOf(V value) {
+    return coding.values().encode(value);
+  }
+
+  @Override
+  public V decodeValue(Bytes wholeKey, Bytes value) {
+    return coding.decodeValue(
+        Objects.requireNonNull(wholeKey, "wholeKey"), Objects.requireNonNull(value, "value"));
+  }
+
+  @Override
+  public Entry<K, V> decode(KeyValue entry) {
+    return coding.decode(entry);
+  }
+
+  @Override
+  public Optional<Entry<K, V>> get(K key, UnaryOperator<GetOptions> options) {
+    return store.kv().get(keyOf(key), options).find().map(coding::decode);
+  }
+
+  @Override
+  public Revision put(K key, V value, UnaryOperator<PutOptions> options) {
+    return store.kv().put(keyOf(key), valueOf(value), options).revision();
+  }
+
+  @Override
+  public Optional<Revision> compareAndSet(
+      K key, Revision expected, V value, UnaryOperator<PutOptions> options) {
+    Bytes whole = keyOf(key);
+    return ifUnchanged(whole, expected, Op.put(whole, valueOf(value), options));
+  }
+
+  @Override
+  public boolean delete(K key) {
+    return store.kv().delete(keyOf(key)).deleted() > 0;
+  }
+
+  @Override
+  public Optional<Revision> compareAndDelete(K key, Revision expected) {
+    Bytes whole = keyOf(key);
+    return expected.equals(Revision.ZERO)
+        ? Optional.empty() // an absent key cannot be deleted
+        : ifUnchanged(whole, expected, Op.delete(whole));
+  }
+
+  private Optional<Revision> ifUnchanged(Bytes whole, Revision expected, Op change) {
+    TxnResult result =
+        store.txn().when(Compare.modRevision(whole).isEqualTo(expected)).then(change).commit();
+    return result.succeeded() ? Optional.of(result.revision()) : Optional.empty();
+  }
+
+  @Override
+  public Entries<K, V> entries(UnaryOperator<KeyQuery<K>> query) {
+    KeyQuery<K> chosen = query.apply(KeyQuery.all());
+    RangeResult result = store.kv().range(coding.range(chosen), o -> withValues(chosen));
+    return new Entries<>(
+        result.header(), result.keyValues().stream().map(coding::decode).toList(), result.more());
+  }
+
+  @Override
+  public Stream<Entry<K, V>> stream(UnaryOperator<KeyQuery<K>> query) {
+    KeyQuery<K> chosen = query.apply(KeyQuery.all());
+    return store.kv().stream(coding.range(chosen), o -> withValues(chosen)).map(coding::decode);
+  }
+
+  private static RangeOptions withValues(KeyQuery<?> query) {
+    RangeOptions options = query.options();
+    return new RangeOptions(
+        options.read(), options.sort(), options.limit(), options.filter(), Projection.FULL);
+  }
+
+  @Override
+  public Watcher watch(UnaryOperator<WatchOptions> options, KeySpaceWatcher<K, V> watcher) {
+    return store.watch().watch(range(), options, new DecodingHandler<>(coding, watcher));
+  }
+
+  @Override
+  public KeySpaceView<K, V> view(UnaryOperator<ViewOptions> options) {
+    return new DecodedView<>(store.watch().view(range(), options), coding);
+  }
+}

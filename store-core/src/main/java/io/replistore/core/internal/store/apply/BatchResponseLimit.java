@@ -1,0 +1,56 @@
+package io.replistore.core.internal.store.apply;
+
+import io.replistore.api.KeyValue;
+import io.replistore.api.Result;
+import io.replistore.api.kv.DeleteResult;
+import io.replistore.api.kv.PutResult;
+import io.replistore.api.kv.RangeResult;
+import io.replistore.api.kv.TxnResult;
+import io.replistore.core.internal.common.memory.ByteBudget;
+import io.replistore.core.internal.common.value.Outcome;
+import java.util.List;
+
+/**
+ * Limits the total size of the responses in one batch. Many writes that also read a lot would
+ * otherwise exhaust the heap of the responding member, and then of the next member that is tried.
+ * Dropping a response does not affect the replicated state.
+ */
+final class BatchResponseLimit {
+  private final ByteBudget budget;
+
+  /** The first response always fits, even if it exceeds {@code bytesMax}. */
+  BatchResponseLimit(long bytesMax) {
+    this.budget = new ByteBudget(bytesMax);
+  }
+
+  /** Returns {@code outcome}, without its response if that does not fit. */
+  Outcome fit(Outcome outcome) {
+    if (!(outcome instanceof Outcome.Done done)) {
+      return outcome;
+    }
+    long size = size(done.result());
+    return size == 0 || budget.tryReserve(size)
+        ? outcome
+        : new Outcome.ResponseLost(done.result().header());
+  }
+
+  private static long size(Result result) {
+    if (result instanceof PutResult put) {
+      KeyValue previous = put.previous();
+      return previous == null ? 0 : size(List.of(previous));
+    }
+    if (result instanceof DeleteResult delete) {
+      return size(delete.previous());
+    }
+    if (result instanceof RangeResult range) {
+      return size(range.keyValues());
+    }
+    return result instanceof TxnResult txn
+        ? txn.results().stream().mapToLong(BatchResponseLimit::size).sum()
+        : 0;
+  }
+
+  private static long size(List<KeyValue> entries) {
+    return entries.stream().mapToLong(entry -> entry.key().length() + entry.value().length()).sum();
+  }
+}

@@ -1,0 +1,171 @@
+package io.replistore.core.internal.store.apply;
+
+import io.replistore.api.Header;
+import io.replistore.api.Result;
+import io.replistore.api.Revision;
+import io.replistore.api.Term;
+import io.replistore.api.WriteCondition;
+import io.replistore.api.cluster.MemberId;
+import io.replistore.api.error.CompactedException;
+import io.replistore.api.error.ConditionFailedException;
+import io.replistore.api.error.FutureRevisionException;
+import io.replistore.api.error.MembershipChangeInProgressException;
+import io.replistore.api.error.NoSpaceException;
+import io.replistore.api.error.QuorumAtRiskException;
+import io.replistore.api.error.RequestException;
+import io.replistore.api.kv.CompactResult;
+import io.replistore.api.lease.Lease;
+import io.replistore.api.lease.LeaseRevoked;
+import io.replistore.core.internal.common.value.Outcome;
+import io.replistore.core.internal.store.command.Command;
+import io.replistore.core.internal.store.members.ClusterVersion;
+import io.replistore.core.internal.store.mvcc.LeaseTable;
+import io.replistore.core.internal.store.mvcc.MvccWriter;
+import io.replistore.core.internal.store.mvcc.read.CompareEvaluator;
+import java.time.Duration;
+
+/** Applies one entry of the log. */
+final class CommandApplier {
+  private final MemberId self;
+  private final MvccWriter writer;
+  private final LeaseApplier leases;
+  private final KeyLeases keyLeases;
+  private final MemberApplier members;
+  private final LogEntry entry;
+  private final RequestApplier requests;
+  private final QuotaGuard space;
+
+  CommandApplier(
+      MemberId self,
+      MvccWriter writer,
+      LeaseTable table,
+      LeaseReports reports,
+      MemberApplier members,
+      LogEntry entry) {
+    this.self = self;
+    this.writer = writer;
+    this.leases = new LeaseApplier(writer, table, reports, entry);
+    this.keyLeases = new KeyLeases(writer, table, leases);
+    this.members = members;
+    this.entry = entry;
+    this.requests = new RequestApplier(writer, keyLeases, this::header, entry.awaited());
+    this.space = new QuotaGuard(writer);
+    writer.whenDetached(keyLeases::onDetached);
+  }
+
+  Outcome apply() {
+    try {
+      Result result = apply(entry.command());
+      keyLeases.endOrphans();
+      space.clearAlarmIfSpace();
+      return new Outcome.Done(entry.awaited() ? result : acknowledged());
+    } catch (RequestException
+        | NoSpaceException
+        | MembershipChangeInProgressException
+        | QuorumAtRiskException e) {
+      // All checks precede the first change, so there is nothing to roll back.
+      return new Outcome.Rejected(e);
+    }
+  }
+
+  private Outcome.Acknowledged acknowledged() {
+    return new Outcome.Acknowledged(header());
+  }
+
+  private Header header() {
+    return header(writer.revision());
+  }
+
+  private Header header(long revision) {
+    return new Header(self, Revision.of(revision), new Term(entry.term()));
+  }
+
+  private Result apply(Command command) {
+    return switch (command.kind()) {
+      case CONDITIONAL -> {
+        Command.Conditional conditional = (Command.Conditional) command;
+        check(conditional.condition());
+        yield apply(conditional.write());
+      }
+      case PUT -> put((Command.Put) command);
+      case DELETE -> delete((Command.Delete) command);
+      case TXN -> txn((Command.Txn) command);
+      case COMPACT -> compact(((Command.Compact) command).revision());
+      case LEASE_GRANT -> grant((Command.LeaseGrant) command);
+      case LEASE_REVOKE -> revoke((Command.LeaseRevoke) command);
+      case LEASE_EXPIRE -> {
+        leases.expire(((Command.LeaseExpire) command).leases());
+        yield acknowledged();
+      }
+      case LEASE_CHECKPOINT -> {
+        leases.checkpoint(((Command.LeaseCheckpoint) command).entries());
+        yield acknowledged();
+      }
+      case LEASE_RENEW -> {
+        leases.renew((Command.LeaseRenew) command);
+        yield acknowledged();
+      }
+      case LEASE_TICK -> {
+        leases.tick((Command.LeaseTick) command);
+        yield acknowledged();
+      }
+      case BEGIN_MEMBER_CHANGE -> {
+        Command.BeginMemberChange begin = (Command.BeginMemberChange) command;
+        members.begin(begin.number(), begin.change());
+        yield acknowledged();
+      }
+      case SETTLE_MEMBER_CHANGE -> {
+        Command.SettleMemberChange settle = (Command.SettleMemberChange) command;
+        members.settle(settle.number(), settle.done());
+        yield acknowledged();
+      }
+    };
+  }
+
+  private void check(WriteCondition condition) {
+    if (!CompareEvaluator.allHold(writer, condition.compares())
+        || condition.leases().stream().anyMatch(id -> leases.hasKeyIn(id, condition.excluded()))) {
+      throw new ConditionFailedException();
+    }
+  }
+
+  private Result put(Command.Put put) {
+    space.admit(put, put.quotaBytes());
+    return requests.put(put.op());
+  }
+
+  private Result delete(Command.Delete delete) {
+    return requests.delete(delete.op(), delete.responseBytesMax());
+  }
+
+  private Result txn(Command.Txn txn) {
+    space.admit(txn, txn.quotaBytes());
+    // A standalone store has no cluster version, but older releases cannot read a time either.
+    boolean limitsSorts =
+        members.version().supports(ClusterVersion.Feature.LIMITED_SORTS)
+            || entry.timeNanos().isPresent();
+    return requests.txn(txn.request(), txn.responseBytesMax(), limitsSorts);
+  }
+
+  private Result grant(Command.LeaseGrant grant) {
+    space.admit(grant, grant.quotaBytes());
+    leases.grant(grant);
+    return new Lease(header(), grant.id(), Duration.ofMillis(grant.ttlMillis()));
+  }
+
+  private Result revoke(Command.LeaseRevoke revoke) {
+    leases.revoke(revoke.id(), revoke.within());
+    return new LeaseRevoked(header(), revoke.id());
+  }
+
+  private CompactResult compact(long revision) {
+    if (revision <= writer.compactRevision()) {
+      throw new CompactedException(Revision.of(revision), Revision.of(writer.compactRevision()));
+    }
+    if (revision > writer.revision()) {
+      throw new FutureRevisionException(Revision.of(revision), Revision.of(writer.revision()));
+    }
+    writer.compact(revision);
+    return new CompactResult(header());
+  }
+}

@@ -1,0 +1,38 @@
+package io.replistore.core.internal.store.apply;
+
+import io.replistore.core.internal.store.command.Command;
+import io.replistore.core.internal.store.command.RequestId;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A command with its position in the log.
+ *
+ * @param index the log index. It increases, except that the commands of one entry share it; each of
+ *     those has an origin
+ * @param term the term in which it was proposed
+ * @param command the command
+ * @param requestId its identity for deduplication; null if it is proposed at most once
+ * @param awaited whether a caller on this member waits for the response; if not, none is built.
+ *     This affects neither the state nor whether the command is rejected
+ * @param timeNanos the replicated clock when the leader appended it; empty if the leader had not
+ *     started the clock
+ */
+public record LogEntry(
+    long index,
+    long term,
+    Command command,
+    @Nullable RequestId requestId,
+    boolean awaited,
+    OptionalLong timeNanos) {
+  /** An entry without a time. */
+  public LogEntry(
+      long index, long term, Command command, @Nullable RequestId requestId, boolean awaited) {
+    this(index, term, command, requestId, awaited, OptionalLong.empty());
+  }
+
+  /** An entry whose command is proposed once at most. */
+  public LogEntry(long index, long term, Command command, boolean awaited) {
+    this(index, term, command, null, awaited);
+  }
+}

@@ -1,0 +1,103 @@
+package io.replistore.core.internal.store.apply;
+
+import io.replistore.api.Header;
+import io.replistore.api.Result;
+import io.replistore.api.Revision;
+import io.replistore.api.Term;
+import io.replistore.api.cluster.MemberId;
+import io.replistore.api.error.KeyNotFoundException;
+import io.replistore.api.error.RequestException;
+import io.replistore.api.kv.CompactResult;
+import io.replistore.api.kv.Op;
+import io.replistore.api.kv.PutResult;
+import io.replistore.api.lease.Lease;
+import io.replistore.api.lease.LeaseRevoked;
+import io.replistore.core.internal.common.value.Outcome;
+import io.replistore.core.internal.store.codec.RememberedOutcome;
+import io.replistore.core.internal.store.codec.RememberedOutcome.Kind;
+import io.replistore.core.internal.store.command.Command;
+import io.replistore.core.internal.store.mvcc.DryRun;
+import io.replistore.core.internal.store.mvcc.MvccStore;
+import java.time.Duration;
+import java.util.function.Function;
+
+/**
+ * Rebuilds the response for a duplicate command. Responses are not stored, because the command is
+ * available and so is the history, unless it was compacted. If the response contains keys, the
+ * command is replayed on the state that preceded it and its changes are discarded. Apply thread
+ * only; all earlier changes must be committed.
+ */
+record ResponseReplayer(MemberId self, MvccStore store) {
+
+  /** The outcome of {@code copy}, whose original had the outcome {@code then}. */
+  Outcome replay(LogEntry copy, RememberedOutcome then) {
+    // The missing key is not remembered, so only a replay can name it.
+    if (copy.awaited() && (then.kind().isDone() || then.kind() == Kind.KEY_NOT_FOUND)) {
+      return respond(copy.command(), then);
+    }
+    return done(new Outcome.Acknowledged(header(then.revision(), then)), then);
+  }
+
+  private Outcome respond(Command command, RememberedOutcome then) {
+    Header header = header(then.revision(), then);
+    return switch (command.kind()) {
+      case CONDITIONAL -> respond(command.unconditional(), then);
+      case PUT -> {
+        Op.Put put = ((Command.Put) command).op();
+        yield then.kind().isDone() && !put.options().previous()
+            ? done(new PutResult(header, null), then)
+            : dryRun(requests -> requests.put(put), then);
+      }
+      case DELETE -> {
+        Command.Delete delete = (Command.Delete) command;
+        yield dryRun(requests -> requests.delete(delete.op(), delete.responseBytesMax()), then);
+      }
+      case TXN -> {
+        Command.Txn txn = (Command.Txn) command;
+        yield dryRun(requests -> requests.txn(txn.request(), txn.responseBytesMax(), true), then);
+      }
+      case COMPACT -> done(new CompactResult(header), then);
+      case LEASE_GRANT -> {
+        Command.LeaseGrant grant = (Command.LeaseGrant) command;
+        yield done(new Lease(header, grant.id(), Duration.ofMillis(grant.ttlMillis())), then);
+      }
+      case LEASE_REVOKE ->
+          done(new LeaseRevoked(header, ((Command.LeaseRevoke) command).id()), then);
+      // A member of 0.5.0 retries an empty checkpoint, which is its no-op.
+      case LEASE_EXPIRE,
+          LEASE_CHECKPOINT,
+          LEASE_RENEW,
+          LEASE_TICK,
+          BEGIN_MEMBER_CHANGE,
+          SETTLE_MEMBER_CHANGE ->
+          done(new Outcome.Acknowledged(header), then);
+    };
+  }
+
+  /** Replays {@code request} on the preceding state, unless that is compacted. */
+  private Outcome dryRun(Function<RequestApplier, Result> request, RememberedOutcome then) {
+    long before = then.kind() == Kind.CHANGED ? then.revision() - 1 : then.revision();
+    try (DryRun past = store.dryRun(before)) {
+      RequestApplier requests =
+          new RequestApplier(
+              past, ttlMillis -> past.leaseOfNextPut(), revision -> header(revision, then), true);
+      return done(request.apply(requests), then);
+    } catch (KeyNotFoundException e) {
+      return new Outcome.Rejected(e);
+    } catch (RequestException e) {
+      return unlessRejected(new Outcome.ResponseLost(header(then.revision(), then)), then);
+    }
+  }
+
+  private static Outcome done(Result result, RememberedOutcome then) {
+    return unlessRejected(new Outcome.Done(result), then);
+  }
+
+  private static Outcome unlessRejected(Outcome outcome, RememberedOutcome then) {
+    return then.kind().isDone() ? outcome : new Outcome.Rejected(RejectionCodec.reason(then));
+  }
+
+  private Header header(long revision, RememberedOutcome then) {
+    return new Header(self, Revision.of(revision), new Term(then.term()));
+  }
+}

@@ -1,0 +1,150 @@
+package io.replistore.core.internal.store.apply;
+
+import io.replistore.api.Bytes;
+import io.replistore.api.KeyRange;
+import io.replistore.api.kv.Op;
+import io.replistore.api.kv.RangeOptions;
+import io.replistore.api.kv.RangeOptions.Projection;
+import io.replistore.api.kv.Sort;
+import io.replistore.core.internal.common.value.RangeSet;
+import io.replistore.core.internal.store.codec.IndexEntry;
+import io.replistore.core.internal.store.mvcc.MvccWriter;
+import io.replistore.core.internal.store.mvcc.read.RangeReader;
+import io.replistore.core.internal.store.mvcc.read.ResponseSize;
+import java.util.List;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Measures the memory that a transaction needs for its response before it changes anything: the
+ * entries that it reads or deletes and must return, and the values that its puts keep. Every member
+ * does this, whether or not it builds the response.
+ *
+ * <p>When the transaction reads its own writes, a put counts in place of the stored entry, even if
+ * a filter or limit would exclude it. A deleted key does not count and does not use up the limit,
+ * since a larger entry may follow it. The sum is therefore never too small.
+ */
+final class ResponseSizer {
+  private final MvccWriter writer;
+  private final ResponseSize meter;
+  private final boolean limitsSorts;
+
+  /** The lengths of the values put so far. */
+  private final TreeMap<Bytes, Integer> puts = new TreeMap<>();
+
+  private final RangeSet deleted = new RangeSet();
+
+  private ResponseSizer(MvccWriter writer, long bytesMax, boolean limitsSorts) {
+    this.limitsSorts = limitsSorts;
+    this.writer = writer;
+    this.meter = new ResponseSize(bytesMax);
+  }
+
+  /**
+   * Checks that the response to {@code ops}, given in execution order, is at most {@code bytesMax}.
+   *
+   * @param limitsSorts false if a release before 0.5.0 may apply the same entry; those count all
+   *     matches of a sorted read
+   * @throws io.replistore.api.error.ResponseTooLargeException if it is larger
+   */
+  static void check(MvccWriter writer, List<Op> ops, long bytesMax, boolean limitsSorts) {
+    if (isAtMostOneEntry(ops)) {
+      // Always allowed, and the common case: a few compares, a few puts, perhaps a get.
+      return;
+    }
+    ResponseSizer sizer = new ResponseSizer(writer, bytesMax, limitsSorts);
+    ops.forEach(sizer::add);
+  }
+
+  private static boolean isAtMostOneEntry(List<Op> ops) {
+    boolean one = false;
+    for (Op op : ops) {
+      if (isReturned(op)) {
+        if (one || !isSingle(op)) {
+          return false;
+        }
+        one = true;
+      }
+    }
+    return true;
+  }
+
+  /** Whether the response to {@code op} may contain an entry, or executing it reads a value. */
+  private static boolean isReturned(Op op) {
+    if (op instanceof Op.Put put) {
+      return put.options().previous() || put.value() == null;
+    }
+    if (op instanceof Op.Delete delete) {
+      return delete.options().previous();
+    }
+    return op instanceof Op.Range range && range.options().projection() != Projection.COUNT_ONLY;
+  }
+
+  private static boolean isSingle(Op op) {
+    return op instanceof Op.Put
+        || (op instanceof Op.Delete delete && delete.range().isSingle())
+        || (op instanceof Op.Range range && range.range().isSingle());
+  }
+
+  private void add(Op op) {
+    if (op instanceof Op.Put put) {
+      addPut(put);
+    } else if (op instanceof Op.Delete delete) {
+      if (isReturned(op)) {
+        meter.addRange(writer, delete.range(), RangeOptions.DEFAULT, this::isUnchanged);
+      }
+      if (!delete.range().isEmpty()) {
+        deleted.add(delete.range());
+      }
+    } else if (op instanceof Op.Range range && isReturned(op)) {
+      addRead(range);
+    }
+  }
+
+  private void addRead(Op.Range range) {
+    RangeOptions options = limitsSorts ? range.options() : asBeforeLimitedSorts(range);
+    if (options.read().atRevision().isPresent()) {
+      meter.addRange(writer, range.range(), options, key -> true);
+    } else {
+      meter.addRange(writer, range.range(), options, this::isUnchanged);
+      addPutsIn(range.range());
+    }
+  }
+
+  /** A read in key order that returns what older releases hold in memory for {@code range}. */
+  private static RangeOptions asBeforeLimitedSorts(Op.Range range) {
+    RangeOptions options = range.options();
+    if (range.range().isSingle() || options.sort().equals(Sort.BY_KEY)) {
+      return options;
+    }
+    return new RangeOptions(
+        options.read(),
+        Sort.BY_KEY,
+        RangeOptions.UNLIMITED,
+        options.filter(),
+        RangeReader.held(options));
+  }
+
+  private boolean isUnchanged(Bytes key) {
+    return !puts.containsKey(key) && !deleted.contains(key);
+  }
+
+  private void addPut(Op.Put put) {
+    Bytes value = put.value();
+    IndexEntry previous = isReturned(put) ? writer.latest(put.key()) : null;
+    if (previous != null) {
+      meter.add(put.key().length(), previous.valueLength());
+    }
+    puts.put(
+        put.key(), value != null ? value.length() : previous == null ? 0 : previous.valueLength());
+  }
+
+  private void addPutsIn(KeyRange range) {
+    if (range.isEmpty()) {
+      return;
+    }
+    @Nullable Bytes end = range.endExclusive();
+    (end == null ? puts.tailMap(range.start(), true) : puts.subMap(range.start(), true, end, false))
+        .forEach((key, valueLength) -> meter.add(key.length(), valueLength));
+  }
+}

@@ -1,0 +1,5 @@
+/** Reads and writes the backup format, specified in {@code docs/reference/backup-format.md}. */
+@NullMarked
+package io.replistore.core.internal.store.backup.format;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,356 @@
+package io.replistore.core.internal.store.command;
+
+import io.replistore.api.KeyRange;
+import io.replistore.api.WriteCondition;
+import io.replistore.api.kv.Op;
+import io.replistore.api.kv.TxnRequest;
+import io.replistore.api.lease.LeaseId;
+import io.replistore.core.internal.store.members.MemberChange;
+import java.util.List;
+
+/**
+ * A write as it is stored in the log. It has been validated as far as possible without the state,
+ * and it carries every input that is not a function of the state: the proposer chooses IDs, times
+ * and the state-dependent limits, so members with different configurations compute the same result.
+ * Constructors reject any value that could not be decoded from the log, because such an entry would
+ * stop every member at every start.
+ */
+public sealed interface Command {
+  /**
+   * One constant for each record, because Java 17 cannot switch over types. Decide about a command
+   * in a switch <em>expression</em> without {@code default}, which stops compiling when one is
+   * added.
+   */
+  enum Kind {
+    CONDITIONAL,
+    PUT,
+    DELETE,
+    TXN,
+    COMPACT,
+    LEASE_GRANT,
+    LEASE_REVOKE,
+    LEASE_EXPIRE,
+    LEASE_CHECKPOINT,
+    LEASE_RENEW,
+    LEASE_TICK,
+    BEGIN_MEMBER_CHANGE,
+    SETTLE_MEMBER_CHANGE;
+
+    /**
+     * Whether any member may propose and retry it. Only the leader proposes the other kinds, once:
+     * their duplicate stops a leader of 0.5.0 or earlier.
+     */
+    public boolean isClientWrite() {
+      return switch (this) {
+        case CONDITIONAL, PUT, DELETE, TXN, COMPACT, LEASE_GRANT, LEASE_REVOKE -> true;
+        case LEASE_EXPIRE,
+            LEASE_CHECKPOINT,
+            LEASE_RENEW,
+            LEASE_TICK,
+            BEGIN_MEMBER_CHANGE,
+            SETTLE_MEMBER_CHANGE ->
+            false;
+      };
+    }
+  }
+
+  Kind kind();
+
+  /**
+   * A command without effect. The log has no code for one. An empty transaction is a {@linkplain
+   * Kind#isClientWrite client's write}, so it may be retried on a leader of any release.
+   */
+  static Command noOp() {
+    return new Txn(TxnRequest.when(), Integer.MAX_VALUE, 0);
+  }
+
+  /** The quota that this command enforces; 0 for none. */
+  default long quotaBytes() {
+    return 0;
+  }
+
+  /** This command without its condition, if it has one. */
+  default Command unconditional() {
+    return this;
+  }
+
+  /**
+   * Applies a client's write only if a condition holds.
+   *
+   * @param condition checked first
+   * @param write a put, delete, transaction, compaction, lease grant or revocation
+   */
+  record Conditional(WriteCondition condition, Command write) implements Command {
+    public Conditional {
+      require(
+          write.kind().isClientWrite() && write.kind() != Kind.CONDITIONAL,
+          "only a client's write can be conditional");
+    }
+
+    @Override
+    public Command unconditional() {
+      return write;
+    }
+
+    @Override
+    public Kind kind() {
+      return Kind.CONDITIONAL;
+    }
+  }
+
+  /**
+   * Puts a key.
+   *
+   * @param op the operation
+   * @param quotaBytes the quota to enforce; 0 for none
+   */
+  record Put(Op.Put op, long quotaBytes) implements Command {
+    public Put {
+      requireQuota(quotaBytes);
+    }
+
+    @Override
+    public Kind kind() {
+      return Kind.PUT;
+    }
+  }
+
+  /**
+   * Deletes a range.
+   *
+   * @param op the operation
+   * @param responseBytesMax the size limit of the deleted entries, if they are requested; positive
+   */
+  record Delete(Op.Delete op, long responseBytesMax) implements Command {
+    public Delete {
+      require(responseBytesMax > 0, "responseBytesMax must be positive");
+    }
+
+    @Override
+    public Kind kind() {
+      return Kind.DELETE;
+    }
+  }
+
+  /**
+   * Executes a transaction with a write in at least one branch, or the {@link #noOp}.
+   *
+   * @param request the transaction
+   * @param responseBytesMax the response size limit; positive
+   * @param quotaBytes the quota to enforce; 0 for none
+   */
+  record Txn(TxnRequest request, long responseBytesMax, long quotaBytes) implements Command {
+    public Txn {
+      requireQuota(quotaBytes);
+      require(responseBytesMax > 0, "responseBytesMax must be positive");
+    }
+
+    @Override
+    public Kind kind() {
+      return Kind.TXN;
+    }
+  }
+
+  /**
+   * Discards the history below a revision.
+   *
+   * @param revision not negative
+   */
+  record Compact(long revision) implements Command {
+    public Compact {
+      require(revision >= 0, "the compact revision must not be negative");
+    }
+
+    @Override
+    public Kind kind() {
+      return Kind.COMPACT;
+    }
+  }
+
+  /**
+   * Grants a lease.
+   *
+   * @param id not {@link LeaseId#NONE}
+   * @param ttlMillis positive
+   * @param quotaBytes the quota to enforce; 0 for none
+   * @param isOfSession whether it will be renewed, so that the leader tracks it from the start.
+   *     Since format 5
+   */
+  record LeaseGrant(LeaseId id, long ttlMillis, long quotaBytes, boolean isOfSession)
+      implements Command {
+    public LeaseGrant {
+      requireQuota(quotaBytes);
+      require(!id.isNone(), "the lease ID must not be NONE");
+      require(ttlMillis > 0, "the TTL must be positive");
+    }
+
+    public LeaseGrant(LeaseId id, long ttlMillis, long quotaBytes) {
+      this(id, ttlMillis, quotaBytes, false);
+    }
+
+    @Override
+    public Kind kind() {
+      return Kind.LEASE_GRANT;
+    }
+  }
+
+  /**
+   * Revokes a lease.
+   *
+   * @param id not {@link LeaseId#NONE}
+   * @param within the range that must contain all keys attached to the lease when the command is
+   *     applied
+   */
+  record LeaseRevoke(LeaseId id, KeyRange within) implements Command {
+    public LeaseRevoke {
+      require(!id.isNone(), "the lease ID must not be NONE");
+    }
+
+    /** Revokes the lease regardless of where its keys are. */
+    public LeaseRevoke(LeaseId id) {
+      this(id, KeyRange.all());
+    }
+
+    @Override
+    public Kind kind() {
+      return Kind.LEASE_REVOKE;
+    }
+  }
+
+  /**
+   * Identifies one grant of a lease. An ID can be granted again after its lease has ended, and a
+   * command for the earlier lease must not affect the later one.
+   *
+   * @param id not {@link LeaseId#NONE}
+   * @param grantedIndex the index of the log entry that granted it. If that entry granted the ID
+   *     several times, this denotes the last grant: the others ended within the entry and were
+   *     never reported to a listener
+   */
+  record GrantedLease(LeaseId id, long grantedIndex) {
+    public GrantedLease {
+      require(!id.isNone(), "the lease ID must not be NONE");
+      require(grantedIndex >= 0, "grantedIndex must not be negative");
+    }
+  }
+
+  /**
+   * Expires leases whose TTL has elapsed. Leases that no longer exist are skipped.
+   *
+   * @param leases each gets its own revision if it has keys
+   */
+  record LeaseExpire(List<GrantedLease> leases) implements Command {
+    public LeaseExpire {
+      leases = List.copyOf(leases);
+    }
+
+    @Override
+    public Kind kind() {
+      return Kind.LEASE_EXPIRE;
+    }
+  }
+
+  /**
+   * Records the remaining TTL of leases, so that a new leader does not reset them to their full
+   * TTL. Since format 5 it schedules them on the replicated clock, and with the full TTL it returns
+   * them to the leader. Leases that no longer exist are skipped.
+   *
+   * @param entries the leases and their remaining TTLs
+   */
+  record LeaseCheckpoint(List<Remaining> entries) implements Command {
+    public LeaseCheckpoint {
+      entries = List.copyOf(entries);
+    }
+
+    @Override
+    public Kind kind() {
+      return Kind.LEASE_CHECKPOINT;
+    }
+  }
+
+  /**
+   * The remaining TTL of a lease.
+   *
+   * @param lease the lease
+   * @param remainingMillis zero means the full TTL
+   */
+  record Remaining(GrantedLease lease, long remainingMillis) {
+    public Remaining {
+      require(remainingMillis >= 0, "the remaining TTL must not be negative");
+    }
+  }
+
+  /**
+   * Renews leases that are scheduled on the replicated clock, and expires those among them that are
+   * due. Other leases are skipped. Since format 5.
+   *
+   * @param ids the leases
+   * @param dueNanos the latest deadline that is due
+   * @param mayTrack whether the leader has the memory to track them, which spares further writes
+   */
+  record LeaseRenew(List<LeaseId> ids, long dueNanos, boolean mayTrack) implements Command {
+    public LeaseRenew {
+      ids = List.copyOf(ids);
+      require(!ids.contains(LeaseId.NONE), "the lease ID must not be NONE");
+    }
+
+    @Override
+    public Kind kind() {
+      return Kind.LEASE_RENEW;
+    }
+  }
+
+  /**
+   * Advances the replicated clock to the time of its log entry, and expires leases that are due.
+   * Since format 5.
+   *
+   * @param dueNanos the latest deadline that is due
+   * @param leasesMax how many leases it expires at most; positive
+   * @param lookaheadMillis how far to search for the next deadline; positive
+   */
+  record LeaseTick(long dueNanos, int leasesMax, long lookaheadMillis) implements Command {
+    public LeaseTick {
+      require(leasesMax > 0 && lookaheadMillis > 0, "the bounds of a tick must be positive");
+    }
+
+    @Override
+    public Kind kind() {
+      return Kind.LEASE_TICK;
+    }
+  }
+
+  /**
+   * Begins a membership change, or completes it if it needs no further step.
+   *
+   * @param number the random number of the change
+   * @param change what to change
+   */
+  record BeginMemberChange(long number, MemberChange change) implements Command {
+    @Override
+    public Kind kind() {
+      return Kind.BEGIN_MEMBER_CHANGE;
+    }
+  }
+
+  /**
+   * Settles the pending membership change. Ignored if a different change is pending.
+   *
+   * @param number the number of the change
+   * @param done true if it was completed, false if it is rolled back
+   */
+  record SettleMemberChange(long number, boolean done) implements Command {
+    @Override
+    public Kind kind() {
+      return Kind.SETTLE_MEMBER_CHANGE;
+    }
+  }
+
+  private static void requireQuota(long quotaBytes) {
+    require(quotaBytes >= 0, "the quota must not be negative");
+  }
+
+  private static void require(boolean holds, String what) {
+    if (!holds) {
+      throw new IllegalArgumentException(what);
+    }
+  }
+}

@@ -1,5 +1,0 @@
-/** The memory budget of a store, and the accounting against its rows. Internal. */
-@NullMarked
-package io.replistore.core.memory;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The size-bounded heap caches in front of the storage. */
-@NullMarked
-package io.replistore.core.mvcc.cache;
-
-import org.jspecify.annotations.NullMarked;

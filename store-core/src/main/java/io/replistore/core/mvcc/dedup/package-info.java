@@ -1,5 +1,0 @@
-/** The outcomes of recent commands, by which duplicates in the log are detected. */
-@NullMarked
-package io.replistore.core.mvcc.dedup;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Keys with revisions: the index, the reads at a revision, the changes of one batch, compaction and
- * hash.
- */
-@NullMarked
-package io.replistore.core.mvcc;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Reads keys and ranges at one revision, and evaluates compares. */
-@NullMarked
-package io.replistore.core.mvcc.read;
-
-import org.jspecify.annotations.NullMarked;

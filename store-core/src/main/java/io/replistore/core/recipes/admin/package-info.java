@@ -1,5 +1,0 @@
-/** What the views and repairs of all recipes share. */
-@NullMarked
-package io.replistore.core.recipes.admin;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Barriers, which block all callers until released, and double barriers, which participants enter
- * and leave together.
- */
-@NullMarked
-package io.replistore.core.recipes.barrier;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The configuration recipe, built on the public interfaces only. */
-@NullMarked
-package io.replistore.core.recipes.config;
-
-import org.jspecify.annotations.NullMarked;

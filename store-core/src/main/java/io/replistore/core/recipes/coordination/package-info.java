@@ -1,5 +1,0 @@
-/** The application's entry point to all recipes, by name, for a store or a scope of it. */
-@NullMarked
-package io.replistore.core.recipes.coordination;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Typed key spaces, built only on the public interfaces. */
-@NullMarked
-package io.replistore.core.recipes.keyspace;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Locks, read-write locks and semaphores, built as FIFO queues of keys. */
-@NullMarked
-package io.replistore.core.recipes.lock;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Shared numbers: counters, sequences and countdown latches. */
-@NullMarked
-package io.replistore.core.recipes.number;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Partition groups. There is no coordinator: each participant derives its share from a live view of
- * the group.
- */
-@NullMarked
-package io.replistore.core.recipes.partition;
-
-import org.jspecify.annotations.NullMarked;

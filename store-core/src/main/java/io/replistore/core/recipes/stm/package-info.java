@@ -1,5 +1,0 @@
-/** Software transactional memory, built only on the public interfaces. */
-@NullMarked
-package io.replistore.core.recipes.stm;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Topics, built only on the public interfaces. */
-@NullMarked
-package io.replistore.core.recipes.topic;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Live views, built only on the public interfaces: an immutable tree of entries, list-then-watch,
- * and listener notification.
- */
-@NullMarked
-package io.replistore.core.recipes.view;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-package io.replistore.core.settings;
-
-/** The kinds of stores, named as in {@code replistore.mode}. */
-public enum StoreKind {
-  RAFT,
-  CLIENT,
-  MEMORY
-}

@@ -1,5 +1,0 @@
-/** The {@code replistore.*} properties, shared by the builders and the Spring Boot starter. */
-@NullMarked
-package io.replistore.core.settings;
-
-import org.jspecify.annotations.NullMarked;

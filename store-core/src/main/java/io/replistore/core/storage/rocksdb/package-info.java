@@ -1,8 +1,0 @@
-/**
- * The on-disk storage, and the only package that depends on RocksDB. Every native handle has
- * exactly one owner and is never used after it is freed.
- */
-@NullMarked
-package io.replistore.core.storage.rocksdb;
-
-import org.jspecify.annotations.NullMarked;

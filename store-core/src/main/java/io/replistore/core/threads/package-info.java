@@ -1,5 +1,0 @@
-/** Thread pools, listener calls, and the handling of threads blocked by application code. */
-@NullMarked
-package io.replistore.core.threads;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Values that the state machine shares with the engine and the client. */
-@NullMarked
-package io.replistore.core.value;
-
-import org.jspecify.annotations.NullMarked;

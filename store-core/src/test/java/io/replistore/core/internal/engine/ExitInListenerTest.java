@@ -1,0 +1,66 @@
+package io.replistore.core.internal.engine;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.replistore.api.ReplicatedStore;
+import io.replistore.core.InMemoryStore;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+
+/** A listener exits the JVM while a shutdown hook closes the store. This must not deadlock. */
+class ExitInListenerTest {
+  /** A close polls its threads. One that waited for the listener would do so far more often. */
+  private static final long WAITS_MAX = 25;
+
+  @Test
+  void close_inAShutdownHook_doesNotWaitForTheListenerThatExits() throws Exception {
+    Process process = start();
+
+    String waits = new String(process.getInputStream().readAllBytes(), UTF_8).strip();
+
+    assertThat(process.waitFor()).isEqualTo(3);
+    assertThat(Long.parseLong(waits)).isLessThan(WAITS_MAX);
+  }
+
+  private static Process start() throws IOException {
+    return new ProcessBuilder(
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-XX:TieredStopAtLevel=1",
+            "-XX:+UseSerialGC",
+            "-cp",
+            System.getProperty("java.class.path"),
+            Exiting.class.getName())
+        .redirectError(ProcessBuilder.Redirect.DISCARD)
+        .start();
+  }
+
+  /** The child process. */
+  static final class Exiting {
+    private Exiting() {}
+
+    public static void main(String[] args) {
+      ReplicatedStore store = InMemoryStore.create();
+      Runtime.getRuntime().addShutdownHook(new Thread(() -> close(store)));
+      store
+          .watch()
+          .key(
+              "k",
+              signal -> {
+                if (!signal.events().isEmpty()) {
+                  System.exit(3);
+                }
+              });
+      store.kv().put("k", "v");
+    }
+
+    @SuppressWarnings("deprecation") // Its replacement needs JDK 19.
+    private static void close(ReplicatedStore store) {
+      store.close();
+      long id = Thread.currentThread().getId();
+      System.out.println(ManagementFactory.getThreadMXBean().getThreadInfo(id).getWaitedCount());
+    }
+  }
+}

@@ -1,0 +1,180 @@
+package io.replistore.core.internal.recipes.session;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.coordination.Claim;
+import io.replistore.api.coordination.Coordination;
+import io.replistore.api.coordination.Fenced;
+import io.replistore.api.coordination.HeldLock;
+import io.replistore.api.coordination.HeldPartition;
+import io.replistore.api.coordination.LossReason;
+import io.replistore.api.coordination.Participation;
+import io.replistore.api.coordination.PartitionListener;
+import io.replistore.api.coordination.Session;
+import io.replistore.api.coordination.SessionOptions;
+import io.replistore.api.error.InvalidConfigException;
+import io.replistore.core.InMemoryStore;
+import io.replistore.core.internal.recipes.FaultyStore;
+import io.replistore.core.internal.recipes.ScriptedFixture;
+import io.replistore.core.internal.recipes.TestContexts;
+import io.replistore.core.internal.recipes.coordination.RecipeStores;
+import io.replistore.core.internal.recipes.coordination.Recipes;
+import io.replistore.core.internal.recipes.election.RecordingCandidate;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import org.junit.jupiter.api.Test;
+
+/** A holder with a safety margin gives up early, and its keys remain meanwhile. */
+class SafetyMarginTest extends ScriptedFixture {
+  private static final Duration MARGIN = Duration.ofSeconds(6);
+  private static final Duration VALIDITY = TTL.minus(MARGIN);
+  private static final Duration NANO = Duration.ofNanos(1);
+
+  private final FaultyStore network = new FaultyStore(store);
+  private final List<LossReason> losses = new ArrayList<>();
+  private Executor own = Runnable::run;
+  private final Coordination holder =
+      new Recipes(
+              new SessionRegistry(
+                  RecipeStores.of(network.view()),
+                  TestContexts.of(task -> own.execute(task), clock),
+                  new SessionOptions(TTL, MARGIN)))
+          .over(network.view(), RecipeStores.of(network.view()));
+
+  private Claim claim() {
+    holder.queue("q").add("item");
+    return holder.queue("q").consumer().poll().orElseThrow();
+  }
+
+  /** The partition heals at the last moment, so that any deletion would succeed. */
+  private void partitionUntilJustBeforeTheLoss() {
+    network.setUnreachable(true);
+    clock.advance(VALIDITY.minus(NANO));
+    network.heal();
+  }
+
+  @Test
+  void partition_holdersGiveUpOneMarginBeforeTheirKeysAreFreed_S8_15() {
+    RecordingCandidate candidate = new RecordingCandidate();
+    var unused = holder.election("e").join("a", candidate);
+    Participation participant = holder.partitions("p", 1).join("a", new IdleParticipant());
+    List<Fenced> holds =
+        List.of(
+            holder.lock("l").lock(LONG),
+            holder.semaphore("s", 1).acquire(1, LONG),
+            candidate.leadership(),
+            participant.partitions().get(0),
+            claim());
+    holds.forEach(held -> held.onLost(losses::add));
+
+    partitionUntilJustBeforeTheLoss();
+    assertThat(holds).allMatch(Fenced::isHeld);
+    clock.advance(NANO);
+    assertThat(losses).hasSameSizeAs(holds).containsOnly(LossReason.UNCONFIRMED);
+    assertThat(holds).noneMatch(Fenced::isHeld);
+
+    clock.advance(MARGIN.minus(NANO));
+    assertThat(holds).allMatch(this::hasKey);
+    clock.advance(NANO);
+    assertThat(holds).noneMatch(this::hasKey);
+  }
+
+  @Test
+  void release_afterTheLossButBeforeItsNotification_freesNothing() {
+    HeldLock lock = holder.lock("l").lock(LONG);
+    Claim claim = claim();
+    partitionUntilJustBeforeTheLoss();
+    own = task -> {};
+    clock.advance(NANO);
+
+    lock.close();
+    claim.release();
+
+    assertThat(List.of(lock, claim)).allMatch(this::hasKey);
+  }
+
+  @Test
+  void close_afterTheLoss_freesNothing_butBeforeItFreesAtOnce() {
+    Session closed = holder.openSession();
+    Session lost = holder.openSession();
+    partitionUntilJustBeforeTheLoss();
+    closed.close();
+    clock.advance(NANO);
+    lost.close();
+
+    assertThat(store.leases().list().leases()).containsExactly(lost.lease());
+  }
+
+  @Test
+  void memberStalls_leaseIsRevokedAfterTheMargin() {
+    Session session = recipes.openSession(o -> o.safetyMargin(MARGIN));
+    stall = () -> Duration.ofNanos(clock.nanos());
+
+    clock.advance(VALIDITY);
+    assertThat(session.lossReason()).contains(LossReason.UNCONFIRMED);
+    clock.advance(MARGIN.minus(NANO));
+    assertThat(store.leases().list().leases()).containsExactly(session.lease());
+    clock.advance(NANO);
+    assertThat(store.leases().list().leases()).isEmpty();
+    assertThat(ticker.scheduled()).isZero();
+  }
+
+  @Test
+  void renewals_areSentThreeTimesPerShortenedTtl() {
+    Session session = recipes.openSession(o -> o.safetyMargin(TTL).ttl(TTL.multipliedBy(2)));
+
+    clock.advance(TTL.multipliedBy(10));
+
+    assertThat(session.isAlive()).isTrue();
+    assertThat(script.count("async.leases.keepAlive")).isEqualTo(30);
+  }
+
+  @Test
+  void marginOutOfRange_isRejectedBeforeTheGrant() {
+    assertThatThrownBy(() -> recipes.openSession(o -> o.safetyMargin(Duration.ofSeconds(8))))
+        .isInstanceOf(InvalidConfigException.class)
+        .hasMessageContainingAll("safetyMargin", "8 s", "at most 7.5 s", "raise the TTL");
+    assertThatThrownBy(() -> recipes.openSession(o -> o.safetyMargin(MARGIN.negated())))
+        .hasMessageContainingAll("-6 s", "negative");
+    assertThatThrownBy(
+            () -> InMemoryStore.create(o -> o.sessionSafetyMargin(MARGIN).sessionTtl(VALIDITY)))
+        .hasMessageContainingAll("sessionSafetyMargin", "6 s", "at most 4.5 s");
+    assertThat(store.leases().list().leases()).isEmpty();
+  }
+
+  @Test
+  void marginOfTheStore_isInheritedBySessions_butNotByEphemeralKeys() {
+    try (ReplicatedStore careful =
+        InMemoryStore.create(o -> o.sessionSafetyMargin(MARGIN).ticker(clock))) {
+      Coordination coordination = careful.coordination();
+      assertThatThrownBy(() -> coordination.openSession(o -> o.ttl(MARGIN)))
+          .isInstanceOf(InvalidConfigException.class);
+
+      var unused = coordination.ephemeralKey("k", "v", o -> o.ttl(MARGIN));
+      assertThat(careful.kv().get("k").exists()).isTrue();
+    }
+  }
+
+  private boolean hasKey(Fenced held) {
+    return store.txn().when(held.guard()).commit().succeeded();
+  }
+
+  private static final class IdleParticipant implements PartitionListener {
+    @Override
+    public void onAssigned(HeldPartition held) {}
+
+    @Override
+    public CompletionStage<?> onRevoked(HeldPartition held) {
+      return CompletableFuture.completedFuture(null);
+    }
+
+    @Override
+    public void onLost(HeldPartition held, LossReason reason) {}
+  }
+}
