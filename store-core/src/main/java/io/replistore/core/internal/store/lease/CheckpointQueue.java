@@ -71,7 +71,7 @@ final class CheckpointQueue {
   }
 
   /** The remaining TTLs of some leases. */
-  static final class Checkpoint extends Proposal {
+  static final class Checkpoint extends LeaseProposal {
     /** The leases that are reset to their full TTL. */
     final List<LeaseEntry> resets = new ArrayList<>();
 

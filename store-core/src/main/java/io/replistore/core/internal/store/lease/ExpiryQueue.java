@@ -80,7 +80,7 @@ final class ExpiryQueue {
   }
 
   /** A proposal to expire some leases. */
-  static final class Expiry extends Proposal {
+  static final class Expiry extends LeaseProposal {
     final List<LeaseEntry> entries;
 
     Expiry(List<LeaseEntry> entries) {

@@ -255,7 +255,7 @@ final class LeaseClock {
     for (TimerWheel.Node node = wheel.poll(tick); node != null; node = wheel.poll(tick)) {
       if (node instanceof LeaseEntry entry) {
         wake(entry);
-      } else if (node instanceof Proposal proposal) {
+      } else if (node instanceof LeaseProposal proposal) {
         responses.addAll(
             settle(
                 proposal,
@@ -281,8 +281,8 @@ final class LeaseClock {
   }
 
   /** The next proposal; null if there is none or too many are in flight. */
-  @Nullable Proposal nextProposal() {
-    Proposal next = checkpoints.next(nowNanos, ticks != null);
+  @Nullable LeaseProposal nextProposal() {
+    LeaseProposal next = checkpoints.next(nowNanos, ticks != null);
     if (next == null) {
       next = renewals.next(leases.size() < options.trackedMax(), this::dueNanos);
     }
@@ -307,7 +307,7 @@ final class LeaseClock {
   }
 
   /** Records the outcome of a proposal. Returns the actions that complete waiting renewals. */
-  List<Runnable> settle(Proposal proposal, @Nullable Throwable failure) {
+  List<Runnable> settle(LeaseProposal proposal, @Nullable Throwable failure) {
     if (proposal.settled) {
       return List.of();
     }

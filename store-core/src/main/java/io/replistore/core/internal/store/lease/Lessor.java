@@ -446,14 +446,14 @@ public final class Lessor implements AutoCloseable {
   @GuardedBy("lock")
   private @Nullable Runnable nextProposal() {
     LeaseClock from = clock;
-    Proposal next = from == null ? null : from.nextProposal();
+    LeaseProposal next = from == null ? null : from.nextProposal();
     if (from == null || next == null) {
       return null;
     }
     return () -> next.send(from.proposals(), failure -> settle(from, next, failure));
   }
 
-  private void settle(LeaseClock from, Proposal proposal, @Nullable Throwable failure) {
+  private void settle(LeaseClock from, LeaseProposal proposal, @Nullable Throwable failure) {
     long now = timer.nanos();
     List<Runnable> responses;
     lock.lock();

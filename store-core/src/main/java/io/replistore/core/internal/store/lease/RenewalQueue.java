@@ -48,7 +48,7 @@ final class RenewalQueue {
    * @param mayTrack whether the leader has the memory for more leases
    * @param dueNanos supplies the latest deadline that is too late for a renewal
    */
-  @Nullable Proposal next(boolean mayTrack, LongSupplier dueNanos) {
+  @Nullable LeaseProposal next(boolean mayTrack, LongSupplier dueNanos) {
     if (!inFlight.isEmpty() || waiting.isEmpty()) {
       return null;
     }
@@ -58,7 +58,7 @@ final class RenewalQueue {
       inFlight.add(waiting.remove());
     }
     inFlight.forEach(renewal -> idsInFlight.add(renewal.id()));
-    return Proposal.of(new Command.LeaseRenew(List.copyOf(idsInFlight), due, mayTrack));
+    return LeaseProposal.of(new Command.LeaseRenew(List.copyOf(idsInFlight), due, mayTrack));
   }
 
   boolean isInFlight(LeaseId id) {

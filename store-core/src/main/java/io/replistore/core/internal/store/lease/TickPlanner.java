@@ -108,7 +108,7 @@ final class TickPlanner {
   }
 
   /** The next tick to propose; null if there is none now. */
-  @Nullable Proposal next(long nowNanos, long waitingNanos) {
+  @Nullable LeaseProposal next(long nowNanos, long waitingNanos) {
     if (unsent == 0 && nowNanos >= wakeNanos()) {
       unsent = hasBacklog() ? (int) Math.min(1 + extraTicks(), options.expireInFlightMax()) : 1;
       roundStartNanos = nowNanos;
@@ -121,7 +121,7 @@ final class TickPlanner {
     }
     unsent--;
     inFlight++;
-    return Proposal.of(
+    return LeaseProposal.of(
         new Command.LeaseTick(
             roundDueNanos, options.expireIdsMax(), options.clockInterval().toMillis()));
   }

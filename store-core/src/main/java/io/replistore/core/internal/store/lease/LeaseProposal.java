@@ -9,15 +9,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A proposal of the lessor. While in flight it is in the timer wheel, which times it out. */
-abstract class Proposal extends TimerWheel.Node {
-  private static final Logger log = LoggerFactory.getLogger(Proposal.class);
+abstract class LeaseProposal extends TimerWheel.Node {
+  private static final Logger log = LoggerFactory.getLogger(LeaseProposal.class);
 
   /** Whether its outcome is known, or no longer waited for. */
   boolean settled;
 
   /** A proposal that needs no state besides its command. */
-  static Proposal of(Command command) {
-    return new Proposal() {
+  static LeaseProposal of(Command command) {
+    return new LeaseProposal() {
       @Override
       Command command() {
         return command;
