@@ -1,4 +1,4 @@
-/** Small example programs. Start with {@code Quickstart}. */
+/** Small example programs. Start with the package {@code shop}. */
 @NullMarked
 package io.replistore.examples;
 

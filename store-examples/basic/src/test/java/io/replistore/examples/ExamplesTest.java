@@ -18,35 +18,6 @@ class ExamplesTest {
   }
 
   @Test
-  void viewExample_main_showsTheRangeAndReportsChanges() {
-    assertThat(CapturedOutput.ofMain(ViewExample::main))
-        .containsExactly(
-            "changed /config/rate", "rate: 100", "changed /config/limit", "before: 1, after: 2");
-  }
-
-  @Test
-  void namespaceExample_main_isolatesTheTeams() {
-    assertThat(CapturedOutput.ofMain(NamespaceExample::main))
-        .containsExactly(
-            "team a: [rate=100], team b: [rate=7]",
-            "all: [/team-a/rate=100, /team-b/rate=7]",
-            "all: [/team-a/rate=100]",
-            "report: 100",
-            "put is not permitted in the read-only view");
-  }
-
-  @Test
-  void leaseExample_main_losesTheLockWithItsLease() {
-    assertThat(CapturedOutput.ofMain(LeaseExample::main))
-        .containsExactly(
-            "first locks: true",
-            "second locks: false",
-            "renewed, held by: first",
-            "not renewed, second locks: true",
-            "first can renew: false");
-  }
-
-  @Test
   void keySpaceExample_main_movesMoney() {
     assertThat(CapturedOutput.ofMain(KeySpaceExample::main))
         .containsExactly(
@@ -88,17 +59,6 @@ class ExamplesTest {
             "missed messages up to revision 4",
             "[order 6, order 7, order 8]",
             "[order 9]");
-  }
-
-  @Test
-  void unitTestExample_main_passes() {
-    assertThat(CapturedOutput.ofMain(UnitTestExample::main))
-        .containsExactly(
-            "ok: alice is here",
-            "ok: alice is still here",
-            "ok: alice is gone",
-            "ok: bob is here",
-            "ok: no linearizable read without a quorum");
   }
 
   @Test

@@ -81,12 +81,6 @@ class GuideTest {
   }
 
   @Test
-  void quickstart_swapsAndSeesTheKeyExpire() {
-    assertThat(CapturedOutput.ofMain(Quickstart::main))
-        .containsExactly("rate: 100", "swapped: true", "expired: /live/a");
-  }
-
-  @Test
   void clusterOfThree_readsOnEveryMember(@TempDir Path directory) {
     String[] args = {directory.toString()};
     try (DatagramSocket ports = NamedPorts.take(7400)) {
