@@ -42,17 +42,20 @@ final class Document {
       if (markdown.isPresent()) {
         // The rates, the ratios, the costs, and the measured round trip if there is a delay.
         String[] parts = markdown.get().split("(?<=\\n)\\n", 4);
-        text = replace(text, table, parts[0] + "\n" + parts[2]);
+        text = replace(text, table, markdown.get());
         rewrite(page, table, parts[1] + (parts.length > 3 ? "\n" + parts[3] : ""));
       }
     }
     Files.writeString(all, text);
 
+    // Each of the remaining tables is on one of the two pages.
     for (String table : List.of(LowRateTable.NAME, RollingRestartTable.NAME)) {
       Optional<String> markdown = results.loadMarkdown(table);
       if (markdown.isPresent()) {
         // The values, without the table of their ratios.
-        rewrite(page, table, markdown.get().split("(?<=\\n)\\n", 2)[0]);
+        String values = markdown.get().split("(?<=\\n)\\n", 2)[0];
+        rewrite(page, table, values);
+        rewrite(all, table, values);
       }
     }
     for (String table :
@@ -65,6 +68,7 @@ final class Document {
       Optional<String> markdown = results.loadMarkdown(table);
       if (markdown.isPresent()) {
         rewrite(page, table, markdown.get());
+        rewrite(all, table, markdown.get());
       }
     }
     List<Measurement> charted = new ArrayList<>();
