@@ -53,6 +53,9 @@ public final class RaftRecovery {
    * <p>A directory counts as empty if no key was ever written to it, even if its member has
    * bootstrapped an empty cluster.
    *
+   * <p>A gateway writes keys by itself: at once if it has a {@code root-password-file}, and
+   * otherwise after 10 minutes, to store its client URLs.
+   *
    * <p>If this fails or the process dies, run it again: a partially restored directory is detected,
    * and never opened.
    *
@@ -124,6 +127,10 @@ public final class RaftRecovery {
    *
    * <p>Another member counts as lost only if it responds without data or as damaged, or nothing
    * listens at its address. See also {@link RaftStoreConfig.Builder#forceNewCluster}.
+   *
+   * <p>A member counts as alive if a certificate or the cluster name is rejected, or if it closes
+   * the connection, as a member with TLS does for a plaintext one. A survivor's state that does not
+   * open is rebuilt from its snapshot and its log.
    *
    * @param config the configuration of the new member; its data directory must be empty, or be
    *     {@code survivor}, whose old content is then kept in the subdirectory {@code

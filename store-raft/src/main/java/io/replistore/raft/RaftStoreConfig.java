@@ -552,6 +552,23 @@ public final class RaftStoreConfig {
      * ignored. An absent or empty property leaves its option unchanged, and {@code false} does not
      * undo a call such as {@link #allowPlaintextOutsideLoopback}.
      *
+     * <p>The finer rules are:
+     *
+     * <ul>
+     *   <li>Kubernetes' service links are ignored.
+     *   <li>Placeholders, comments after a value, curly quotes, indexes such as {@code peers[0]},
+     *       and a leading {@code ~} in a path are rejected.
+     *   <li>A bare number is rejected if it is implausibly small. For {@code
+     *       corruption-check-interval}, 3600 and its multiples up to 86400 mean seconds, unless
+     *       they end in 000.
+     *   <li>If a path exists under its literal name, with {@code $HOME}, the member keeps using it,
+     *       and logs a warning.
+     *   <li>An empty {@code peers} or {@code discover} is rejected if the member would then
+     *       bootstrap alone although {@code voters} is 3 or more.
+     *   <li>Errors show neither the value of an unknown property, nor a private key that was given
+     *       in place of its path.
+     * </ul>
+     *
      * @param sources {@code Properties}, {@code System.getenv()} or other maps; the last value of a
      *     property wins, and {@code join} also replaces the {@code peers} of an earlier source
      * @throws InvalidConfigException if a property is unknown or malformed. An unknown environment
@@ -564,6 +581,13 @@ public final class RaftStoreConfig {
 
     /**
      * Like {@link #settings(Map...)}, with a properties file as the first source.
+     *
+     * <p>The file is UTF-8, ISO 8859-1, or UTF-16 with a byte order mark, and has at most 4 MiB. A
+     * line may start with {@code export}. These lines are not read, and each is logged with its
+     * number: the rest of a list whose line does not end with a backslash, a YAML or INI section,
+     * and an indented {@code export}, unless that turns on {@code never-bootstraps}. If such a line
+     * has {@code peers}, {@code join} or {@code discover}, a member without data fails instead of
+     * bootstrapping a cluster of one.
      *
      * @throws InvalidConfigException also if the file cannot be read
      * @since 0.6.0
@@ -761,6 +785,23 @@ public final class RaftStoreConfig {
      * none succeeds the others, the member waits and reports why. A {@code BackupFolder} must
      * exist.
      *
+     * <p>Earlier clusters that were never written to are ignored. A waiting member retries every 5
+     * s. If the members' targets differ, restart them with the same one. Members that lose their
+     * disks one after another restore as soon as the last of them responds without data.
+     *
+     * <p>A running learner that still has data prevents the restore, because its data is newer. A
+     * learner that was down during the restore keeps its data, and is not ready. To continue with
+     * that data, and lose the writes since the restore:
+     *
+     * <ol>
+     *   <li>Leave the learner running. Stop the voters, move their directories aside, and start
+     *       them empty. This option can stay set.
+     *   <li>Restart the learner with the {@link #forceNewCluster} value that it now reports.
+     *   <li>The former learner is now a voter, and the others rejoin as voters, so there is one
+     *       more than before. To make it a learner again, call {@code forget} for it on another
+     *       member, restart it with {@link #join}, and call {@code addLearner}.
+     * </ol>
+     *
      * @since 0.3.0
      */
     public Builder restoreFrom(BackupTarget target) {
@@ -777,6 +818,15 @@ public final class RaftStoreConfig {
      * <b>Never open it with an old copy</b>: it would have forgotten how it voted since then. The
      * store detects if a part of the directory is missing or older than the rest, but not if all of
      * it is old.
+     *
+     * <p>A member stops if its files are deleted, and {@code close()} then waits until it has saved
+     * its data. So close a store in a test before you delete its directory.
+     *
+     * <p>RocksDB cannot name a folder with an emoji, or with any non-ASCII character unless the
+     * locale is UTF-8. On Linux the store reaches such a folder through {@code /proc}, and keeps it
+     * open until the JVM exits. On macOS, {@code open} rejects the path. On Windows, the store
+     * retries its renames, deletes and snapshots for 2 s while another program has a file open, but
+     * RocksDB does not retry its other file operations.
      */
     public Builder dataDirectory(Path directory) {
       dataDirectory = Objects.requireNonNull(directory, "directory");
@@ -908,7 +958,7 @@ public final class RaftStoreConfig {
 
     /**
      * How long a follower waits for a message from the leader before it starts an election. The
-     * leader sends five heartbeats in this period. From 50 ms to 1 minute; default 400 ms; should
+     * leader sends three heartbeats in this period. From 50 ms to 1 minute; default 400 ms; should
      * be the same on all members.
      *
      * <p>Without a leader, writes are unavailable. When a leader falls silent, failover takes 1 to
@@ -973,9 +1023,10 @@ public final class RaftStoreConfig {
 
     /**
      * The memory budget of this member and its gateway, on the heap and native, from which all
-     * memory limits derive. At least 128 MiB, and at most the container's limit. By default 3/4 of
-     * the heap, plus 176 MiB of native memory, or less in a small container. Set it if the
-     * application needs much of the heap, or if several stores share a JVM.
+     * memory limits derive. At least 128 MiB, or the default if that is less. At most the
+     * container's limit, and on Linux, RocksDB's share must fit into the machine's memory. By
+     * default 3/4 of the heap, plus 176 MiB of native memory, or less in a small container. Set it
+     * if the application needs much of the heap, or if several stores share a JVM.
      *
      * @since 0.3.0
      */
@@ -1019,6 +1070,10 @@ public final class RaftStoreConfig {
      * voters {@linkplain #selfRepair repairs itself}; without such a majority, {@link
      * io.replistore.api.cluster.Alarm#CORRUPT} is raised. From 100 ms to 30 days, or zero for no
      * checks at all; default 1 hour; should be the same on all members.
+     *
+     * <p>A check normally uses up to 10 % of one core, and about 2 % in the first 30 s after a
+     * start. Restarts cause at most one check per interval. The check for a backup starts up to 15
+     * minutes before the backup is due, and delays it by at most 10 s.
      *
      * @since 0.3.0
      */
@@ -1075,6 +1130,23 @@ public final class RaftStoreConfig {
      * {@code UnavailableException}, and watchers end with {@code WatchSignal.Compacted}. If this is
      * off, the member stops with {@code CorruptionException} instead.
      *
+     * <p>Namespaces, listeners, meters and the gateway remain valid. {@code open} can also return
+     * during a repair, and whatever you start then begins to work when the repair ends.
+     *
+     * <ul>
+     *   <li>Sessions expire if the repair lasts longer than their TTL.
+     *   <li>Watchers receive nothing until they end, because they may have seen wrong data.
+     *   <li>Views and recipes read their data again. A configuration that is opened during the
+     *       repair has its defaults until then.
+     *   <li>Topic subscriptions continue after their last message, or report a possible gap if they
+     *       had none or cannot find it.
+     *   <li>The member's revision can be lower afterwards if its data differed.
+     * </ul>
+     *
+     * <p>The member deletes {@code damaged} at once if the volume has less than twice its size
+     * free. One of fewer than three voters stops instead of repairing itself; with {@link #voters}
+     * of 3 or more, one of two voters waits for a repair.
+     *
      * @since 0.3.0
      */
     public Builder selfRepair(boolean enabled) {
@@ -1089,6 +1161,11 @@ public final class RaftStoreConfig {
      * same on all members; while it is not, as during a rolling update, the autopilot makes no
      * changes. Default: the membership only changes through {@link
      * io.replistore.api.cluster.Membership}.
+     *
+     * <p>A new instance may reuse the address of a lost one, as pods do. The lost member is then
+     * listed with a placeholder such as {@code orders-2.invalid.:1}, and remains a voter until it
+     * returns or is replaced. If an instance returns after it has transferred its vote in a
+     * scale-down, the votes are spread again after the grace period.
      *
      * @since 0.2.0
      */
@@ -1118,7 +1195,8 @@ public final class RaftStoreConfig {
      * The autopilot's grace period: how long a member may be unreachable before it is replaced or
      * removed. From 1 s to 30 days; default 15 minutes. It should be longer than any restart: a
      * member that returns in time keeps its role. Only used with {@link #voters}, and must then be
-     * the same on all members. The autopilot also waits 1/15 of it after every change.
+     * the same on all members. Each new leader counts from zero. The autopilot also waits 1/15 of
+     * it after every change of the voters.
      *
      * @since 0.4.0
      */
@@ -1139,7 +1217,7 @@ public final class RaftStoreConfig {
     }
 
     /**
-     * The failure domain of this member, such as the name of a data centre or an availability zone.
+     * The failure domain of this member, such as the name of a data center or an availability zone.
      * The autopilot spreads the {@link #voters} over as many zones as there are. Up to 64 printable
      * ASCII characters. Default: none.
      *
@@ -1152,7 +1230,8 @@ public final class RaftStoreConfig {
 
     /**
      * Prevents the autopilot from promoting this member to a voter. For short-lived instances, and
-     * those without a persistent disk. Default: it may be promoted.
+     * those without a persistent disk. Such an instance does not wait at its start for the
+     * replacement of a voter that is down, and does not hasten it. Default: it may be promoted.
      *
      * @since 0.2.0
      */

@@ -170,7 +170,8 @@ public interface Admin {
    * <p>A job is in use, and is not deleted, if this instance schedules it, or if:
    *
    * <ul>
-   *   <li>it is a plain job, and its election or group has a candidate or a member;
+   *   <li>it was created with {@code schedule}, and its election or group has a candidate or a
+   *       member;
    *   <li>it is a Spring job, its election or group has one, and the job is either not overdue or
    *       has been adopted by a current owner;
    *   <li>it is a Spring job that a running instance has recorded as disabled or paused. An

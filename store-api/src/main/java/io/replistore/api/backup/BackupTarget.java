@@ -7,12 +7,44 @@ import java.util.List;
 
 /**
  * The destination of scheduled backups: a directory, an object store, or anything else that stores
- * files by name. {@code BackupFolder} in store-core is the implementation for directories;
- * docs/operations/backup.md shows one for an object store.
+ * files by name. {@code BackupFolder} in store-core is the implementation for directories.
  *
  * <p>A target is called by one thread at a time, and may block. If it throws, the backup has
  * failed, and is retried later. A call that makes no progress until a timeout also fails the
  * backup: its thread is interrupted, and later calls do not wait for it to return.
+ *
+ * <p>This sketch stores backups in S3. It uses the AWS SDK, which is not a dependency of
+ * Replistore:
+ *
+ * <pre>{@code
+ * record Bucket(S3Client s3, String bucket) implements BackupTarget {
+ *   public List<String> list() {
+ *     return s3.listObjectsV2Paginator(r -> r.bucket(bucket)).contents().stream()
+ *         .map(S3Object::key)
+ *         .toList();
+ *   }
+ *
+ *   public void write(String name, Content content) throws IOException {
+ *     Path file = Files.createTempFile("backup", null); // S3 needs the length in advance
+ *     try {
+ *       try (OutputStream out = Files.newOutputStream(file)) {
+ *         content.writeTo(out);
+ *       }
+ *       s3.putObject(r -> r.bucket(bucket).key(name), RequestBody.fromFile(file));
+ *     } finally {
+ *       Files.delete(file);
+ *     }
+ *   }
+ *
+ *   public InputStream read(String name) {
+ *     return s3.getObject(r -> r.bucket(bucket).key(name));
+ *   }
+ *
+ *   public void delete(String name) {
+ *     s3.deleteObject(r -> r.bucket(bucket).key(name));
+ *   }
+ * }
+ * }</pre>
  *
  * @since 0.2.0
  */

@@ -24,6 +24,10 @@ public enum Alarm {
    * One of this member's {@link Monitoring#certificates} expires within 30 days, and less than a
    * fifth of its lifetime is left. The alarm ends when the certificate is replaced.
    *
+   * <p>The member checks its own certificate chain and its CA every 10 s, and those of a gateway
+   * that serves it. For an {@code SSLContext} of the application, the CA is checked only if it is
+   * part of the chain.
+   *
    * @since 0.3.0
    */
   CERTIFICATE_EXPIRING(false),
@@ -102,6 +106,9 @@ public enum Alarm {
    * LocalHealth#reason} names the recipe and the cause. The alarm ends when the recipe works again
    * or is closed.
    *
+   * <p>An overload raises the alarm after six attempts. It is also raised if the key of a held lock
+   * or leadership cannot be watched, because {@code isHeld} would then miss a deletion of the key.
+   *
    * @since 0.5.0
    */
   RECIPE_BLOCKED(false),
@@ -121,6 +128,11 @@ public enum Alarm {
    * alarm for 10 minutes from the start and from that stop. {@link LocalHealth#reason} has both
    * addresses.
    *
+   * <p>The instance's 10 minutes add up over its restarts, unless it gets a new directory each
+   * time; its downtime does not count. An instance that has waited for the member never bootstraps
+   * a cluster, so give it a new data directory to start over. A restart of the member ends the
+   * member's alarm.
+   *
    * @since 0.5.0
    */
   DUPLICATE_NAME(false),
@@ -136,7 +148,10 @@ public enum Alarm {
 
   /**
    * The members that this one needs for its requests have repeatedly responded late or not at all
-   * in the last minute, as with packet loss. {@link LocalHealth#reason} names them.
+   * in the last minute, as with packet loss. {@link LocalHealth#reason} names them. The threshold
+   * is 6 responses that were lost or 150 ms late, at least 3 s apart; constant latency does not
+   * count. A follower counts the leader's responses. The leader raises the alarm if it has no
+   * quorum without the slow members.
    *
    * @since 0.5.0
    */
@@ -146,6 +161,13 @@ public enum Alarm {
    * Background work of this member or client, such as a compaction, keeps failing or does not
    * finish. {@link LocalHealth#reason} names the work, its last success and the cause. The alarm
    * ends when the work succeeds or is no longer needed.
+   *
+   * <p>The limit is 5 minutes for compaction near the quota and for measuring the free disk space,
+   * 10 minutes for writing the disk reserve and the progress of the rollback window, 3 hours for
+   * removing the histories of deleted configurations, and otherwise 30 minutes. A member's time
+   * adds up over restarts; downtime and changes of the wall clock do not count. A client counts
+   * from its start. The alarm also ends if the work is not attempted for the length of its limit,
+   * as with a topic that is no longer used.
    *
    * @since 0.6.0
    */

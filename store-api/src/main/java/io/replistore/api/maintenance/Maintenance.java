@@ -59,6 +59,11 @@ public interface Maintenance {
    * renamed to {@code file} when it is complete and synced to disk. So an existing backup is only
    * replaced by a complete one.
    *
+   * <p>The temporary file has the suffix {@code .part}. You can delete an abandoned one; in a
+   * {@code BackupFolder}, the next backup deletes it after 15 minutes. Only the owner can read a
+   * backup (mode {@code 0600}), because it may contain password hashes. On Windows it inherits the
+   * ACL of its directory.
+   *
    * @throws BackupFailedException if the file cannot be written
    * @throws UnavailableException if this member cannot make a backup now, for example because there
    *     is no leader, or because it had to install a snapshot from the leader meanwhile
@@ -99,6 +104,11 @@ public interface Maintenance {
    * <p>Each backup is verified by reading it back. Only then are older ones deleted according to
    * the retention policy, so the last good backup is never deleted. If a backup fails or is late,
    * {@link io.replistore.api.cluster.Alarm#NO_BACKUP} is raised, and the backup is retried.
+   *
+   * <p>The target needs space for two backups more than the schedule retains. If the corruption
+   * check has not finished when a backup starts, that backup replaces no older one until the next
+   * is due. Retention also runs after a failed backup, once it has verified one of the backups that
+   * it keeps. It never deletes the backups of another cluster ID.
    *
    * @return a handle that reports the status, and stops the backups when it is closed
    * @throws StoreClosedException if the store is closed

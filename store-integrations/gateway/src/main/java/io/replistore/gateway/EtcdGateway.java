@@ -56,6 +56,10 @@ public final class EtcdGateway implements AutoCloseable {
   /**
    * Rejects new calls, gives open ones two seconds to finish, then aborts them. Returns when all
    * connections are closed.
+   *
+   * <p>On a ready member that has peers, the gateway first keeps serving for up to 2 s, while busy
+   * {@code RemoteStore} clients move to another gateway. Other clients reconnect after it has
+   * stopped.
    */
   @Override
   public void close() {

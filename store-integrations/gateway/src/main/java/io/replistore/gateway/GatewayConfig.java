@@ -342,6 +342,8 @@ public final class GatewayConfig {
      * own certificate first). The function is called for each request, so it should be fast, and
      * return the same view for the same client.
      *
+     * <p>A client that is restricted to part of the store cannot manage users.
+     *
      * <pre>{@code
      * builder.viewFor((store, shown) -> shown.isEmpty() ? store.readOnly() : store);
      * }</pre>

@@ -35,10 +35,12 @@ import java.util.function.Consumer;
  *
  * @param requestBytesMax the largest request
  * @param connectionsMax concurrent connections; additional ones are closed immediately
- * @param callsMax concurrent calls and streams, across all connections
+ * @param callsMax concurrent calls, streams and lock waiters, each counted across all connections.
+ *     One connection gets at most half as many streams and waiters together
  * @param answerBytesMax see {@link #responseBytesMax}
  * @param requestTimeout the request timeout; clients may set a shorter deadline, but not a longer
- *     one
+ *     one. It does not limit the removal phase of a physical compaction, and uploading a request
+ *     may take 10x as long
  * @param connectionCallsMax concurrent calls and streams per connection, or of all HTTP/1 clients
  *     together; additional ones wait
  * @param watchBytesMax memory for watches (about 1.7 KiB each), streams (4 KiB) and lock waiters (6

@@ -24,6 +24,23 @@
  *       afterwards.
  * </ul>
  *
+ * <p>The starter reads {@code replistore.*} properties like {@code
+ * RaftStoreConfig.Builder.settings}, with these differences:
+ *
+ * <ul>
+ *   <li>An invalid value of {@code zone}, {@code never-*}, {@code autopilot-grace-period}, {@code
+ *       learners-max}, {@code also-bind}, {@code leader-lease-reads}, {@code snapshot-*}, {@code
+ *       rocks-db-memory-bytes} or {@code cache-bytes} is logged and ignored if only an environment
+ *       variable or a system property sets it, because another program may use these names. On a
+ *       client, these properties are only logged.
+ *   <li>{@code elections}, {@code config.prefix} and {@code registration.service} keep their
+ *       quotes, with a warning, because they name keys in the store.
+ *   <li>A comment after a path is removed. After any other text, it is part of the value. Both are
+ *       logged. If a path exists under its literal name, with quotes or a comment, the member keeps
+ *       using it, and logs a warning.
+ *   <li>Placeholders are resolved. One that remains in a directory's name fails the start.
+ * </ul>
+ *
  * <p>When the store is a property source, the starter checks each change against the
  * {@code @ConfigurationProperties} beans. The first matching rule applies:
  *
@@ -64,6 +81,30 @@
  * <p>A check can fail although the real bean works, for example if its {@code @Bean} method sets a
  * required property. If no known version of the stored values passes all checks at startup, the
  * starter logs a warning. It then ignores the errors that also occur without the store.
+ *
+ * <p>At startup, a member with such a property source first catches up with the cluster. After 30 s
+ * without progress, it acts as if there were no quorum; after a longer transfer, it allows as long
+ * again, up to 5 minutes. Without a quorum, it waits for {@code replistore.request-timeout}, but at
+ * most 5 s if it has valid local data. To detect conditions and other early reads, the starter adds
+ * an empty property source until the store opens. That needs {@code replistore.config.prefix} in
+ * the configuration files, the environment or the arguments.
+ *
+ * <p>After a failed start, a stored property can fall back to its value of the last successful
+ * start:
+ *
+ * <ul>
+ *   <li>The candidates are the properties that have changed since then, and that the failed bean
+ *       receives or its error names.
+ *   <li>Each start tries one of them: first those that the error names, and otherwise the latest
+ *       change first. Several fall back together only if none helps alone.
+ *   <li>An outage causes no fallback, unless the instance already needs one, and then fails three
+ *       times in a row with an outage. An outage is an {@code IOException}, an {@code
+ *       SQLException}, Spring's {@code DataAccessResourceFailureException}, or any library's {@code
+ *       TimeoutException} among the causes. A malformed URL, a missing file or any other exception
+ *       is no outage, even if the bean reports one that way.
+ *   <li>A boolean falls back only if the error names it, or if an {@code IllegalArgumentException}
+ *       is among the causes, so that a partner's outage does not undo a kill switch.
+ * </ul>
  */
 @NullMarked
 package io.replistore.spring;
