@@ -7,7 +7,8 @@ package io.replistore.api.coordination;
  * with one difference: {@link FencedLock#tryLock} of the read lock succeeds if no writer holds it
  * or waits for it.
  *
- * <p>A read lock cannot be upgraded: release it before requesting the write lock.
+ * <p>A read lock cannot be upgraded: release it before requesting the write lock. Nor can the write
+ * lock be downgraded: a writer that requests the read lock waits for itself.
  *
  * <p><b>Keys.</b> {@code /coordination/rwlock/NAME/read/LEASE-NUMBER} and {@code .../write/...}, as
  * in etcd's recipes.

@@ -27,6 +27,11 @@ import java.util.zip.CRC32C;
  *   <li>Failover: the partitions of a crashed participant move after the TTL of its session.
  * </ul>
  *
+ * <p><b>Full store.</b> A store that has reached its quota rejects joins, also that of a
+ * participant that has lost its session: {@link PartitionListener#onJoinRejected} is called, and
+ * the participant retries until there is space. Rebalancing among the existing participants
+ * continues, so that they can free space with deletes. Their own puts are rejected like any others.
+ *
  * <p><b>Keys.</b> {@code /coordination/partitions/NAME/members/LEASE-NUMBER} and {@code
  * owners/00042}, both attached to the lease of a participant's session. An empty group has no keys.
  *

@@ -23,7 +23,8 @@ public interface PartitionListener {
   /**
    * The participant now owns {@code held}. If this throws, the partition is released and claimed
    * again with backoff. After three failures in a row the partition goes to another participant,
-   * and this participant gets no further partitions until a later trial succeeds.
+   * and this participant gets no further partitions until a later trial succeeds. The backoff grows
+   * to 1 minute. Neither {@link #onRevoked} nor {@link #onLost} follows a call that has thrown.
    */
   void onAssigned(HeldPartition held);
 

@@ -38,6 +38,8 @@ import org.jspecify.annotations.Nullable;
  *       missed.
  * </ul>
  *
+ * <p>The time in which a new cluster waits for its quorum counts as an outage.
+ *
  * <p><b>Changing a schedule.</b> The new owner's schedule applies from the hand-over. A run that
  * was already due still starts, and a new interval counts from the last run.
  *

@@ -84,6 +84,10 @@ public record PutOptions(
    * {@link #keepLease}. The put checks the TTL against the limits for leases. Replaces {@link
    * #lease(LeaseId)} and {@link #keepLease}.
    *
+   * <p>To read the remaining time, pass the lease of the key's entry to {@link
+   * io.replistore.api.lease.Leases#timeToLive}. Each put or touch with this option gives the key a
+   * new lease, so do not keep that ID. A touch rejects the key once it is about 0.5 s overdue.
+   *
    * <p>The lease becomes an ordinary lease, which can outlive the key, if you attach another key to
    * it, or restore or recover the cluster.
    *

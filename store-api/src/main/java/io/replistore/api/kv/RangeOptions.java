@@ -97,7 +97,9 @@ public record RangeOptions(
   /**
    * Makes the read return the entries in this order.
    *
-   * <p>Ties are in key order.
+   * <p>Ties are in key order. A descending sort by key reads backwards, so with a limit of 1 it
+   * finds the last key of a range; the first such call also counts the range. Sorting by any other
+   * field scans the whole range, but holds only {@code limit} entries.
    */
   public RangeOptions sort(Sort changed) {
     return new RangeOptions(read, changed, limit, filter, projection);

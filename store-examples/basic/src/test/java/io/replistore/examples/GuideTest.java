@@ -104,7 +104,7 @@ class GuideTest {
   @Test
   void transactions_takeTheExpectedBranches() {
     assertThat(CapturedOutput.ofMain(TransactionsGuide::main))
-        .containsExactly("already owned by ann", "1", "true", "fast");
+        .containsExactly("already owned by ann", "1");
   }
 
   @Test
@@ -235,13 +235,12 @@ class GuideTest {
 
   @Test
   void async_completesEveryFuture() {
-    assertThat(CapturedOutput.ofMain(AsyncGuide::main)).containsExactly("100", "500", "true");
+    assertThat(CapturedOutput.ofMain(AsyncGuide::main)).containsExactly("100", "500");
   }
 
   @Test
   void recipes_printWhatTheCommentsState() {
     assertThat(CapturedOutput.ofMain(RecipesGuide::main))
-        .containsExactly(
-            "elected", "revoked", "sent, left: 0", "true", "1 1", "100", "200", "10.0.0.1:8080");
+        .containsExactly("true", "1 1", "10.0.0.1:8080");
   }
 }

@@ -36,6 +36,28 @@ import java.util.Objects;
  * {@code 0x01}. etcd and gateways before 0.5.0 do not report their limits, so exceptions show the
  * client's. On etcd, a watch that starts in the past, and a progress signal, can take 100 ms.
  *
+ * <p>Some rarely used calls differ from those of a member:
+ *
+ * <ul>
+ *   <li>{@code revoke(id, within)}, and {@code revoke} in a namespace, are not atomic: a key that
+ *       is attached during the call is deleted too.
+ *   <li>{@code async().when(condition)} is empty.
+ *   <li>In a full store, partitions move only to participants whose value is under 900 bytes.
+ *   <li>On etcd, a write to a full store fails with {@code IndeterminateException}, because etcd
+ *       may apply the write that it rejects. Entries with the same value in the sort field come in
+ *       any order. A topic's retention by age counts from when this client saw a revision, so a
+ *       short-lived client expires no messages.
+ * </ul>
+ *
+ * <p>A gateway that stops gracefully notifies its busy clients first, so that they can move while
+ * it still serves them. A client also leaves a gateway whose member is not ready. It leaves one
+ * whose member raises {@code SLOW_DISK} if another of its endpoints does not. An endpoint of
+ * another cluster gets no traffic if the other endpoints contradict it.
+ *
+ * <p>A wrong password causes {@code NotPermittedException}. If the password has worked before,
+ * requests throw {@code UnavailableException} instead, so that recipes keep retrying while it is
+ * rotated.
+ *
  * <p>A watch without {@code from} reads the current revision to know where to start. On a thread
  * that must not block, pass {@code from(store.status().revision().next())} once the client has been
  * ready. The watch then misses no later write, but also gets the earlier ones that the client has

@@ -101,6 +101,14 @@ public final class ClusterOptions {
    * <p>The options of {@link #config} override those of the application. An {@link #application}
    * runs after the launch.
    *
+   * <p>The arguments set {@code replistore.mode}, {@code cluster}, {@code member}, {@code address},
+   * {@code peers}, {@code join} and {@code data-directory}, and turn the web server off. An
+   * application without Spring opens the store with {@code RaftStore.open} and these values.
+   *
+   * <p>{@link SimulatedMember#stop} and {@link Fault#STOP} close what the launcher has returned, so
+   * Spring's shutdown runs. A kill runs no shutdown code. Each restart launches the application
+   * again. The launcher must return, so a Spring runner must not loop forever.
+   *
    * @since 0.4.0
    */
   public ClusterOptions launch(Launcher main) {

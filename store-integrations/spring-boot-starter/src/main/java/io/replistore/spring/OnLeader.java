@@ -77,6 +77,13 @@ import java.lang.annotation.Target;
  *       the call may block the scheduler.
  * </ul>
  *
+ * <p><b>Disabling.</b> Deploy the job with {@code cron = "-"}. When it is enabled again, it starts
+ * with the next tick, even with {@link #catchUp}. On a client, also set {@code replistore.member},
+ * because the store remembers a disabled job under the instance's name.
+ *
+ * <p><b>Startup and shutdown.</b> Instead of an init or destroy method, annotate a listener of
+ * {@code ApplicationReadyEvent} or {@code ContextClosedEvent}.
+ *
  * <p><b>Pausing.</b> To pause a job, cancel its {@code ScheduledTask} on every instance. To resume
  * the job, pass the bean to Spring's processor of {@code @Scheduled} again. As with {@code cron =
  * "-"}, the ticks in between are neither missed nor made up. An interval still counts from the last

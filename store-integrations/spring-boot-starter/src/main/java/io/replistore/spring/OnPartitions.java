@@ -60,7 +60,8 @@ public @interface OnPartitions {
 
   /**
    * The number of partitions, from 1 to {@value PartitionGroup#COUNT_MAX}. The count must be the
-   * same for all methods and instances that use the name.
+   * same for all methods and instances that use the name. An instance whose count differs from that
+   * of the running instances gets no partitions, and reports {@code DEGRADED}.
    */
   int count();
 

@@ -8,6 +8,12 @@
  * the application context:
  *
  * <ul>
+ *   <li><b>Start.</b> These beans start after all beans are ready. A {@code QueueWorker} also
+ *       starts before any bean that depends on it is initialized. With {@code
+ *       replistore.worker-start=immediate}, they run from their creation until they are destroyed,
+ *       also while the context is paused; annotated jobs still follow the context. Use that if
+ *       beans wait for a worker during the whole startup or shutdown. A handler may then run before
+ *       event listeners are registered, and after its clients have stopped.
  *   <li>Shutdown. Workers drain after the web server. A worker that depends on a {@code
  *       SmartLifecycle} with a higher phase, such as the default phase, drains just before that
  *       bean stops. Other workers keep running.

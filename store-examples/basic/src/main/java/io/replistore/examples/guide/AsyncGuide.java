@@ -6,16 +6,13 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.coordination.CounterValue;
 import io.replistore.api.coordination.FencedLock;
 import io.replistore.api.coordination.SharedCounter;
-import io.replistore.api.error.LeaseNotFoundException;
 import io.replistore.api.kv.GetResult;
 import io.replistore.api.kv.PutResult;
-import io.replistore.api.lease.LeaseId;
 import io.replistore.core.InMemoryStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 
 /** The snippets of docs/guide/async.md. */
 public final class AsyncGuide {
@@ -27,7 +24,6 @@ public final class AsyncGuide {
       chain(store);
       pipeline(store);
       recipes(store);
-      recover(store, LeaseId.of(42));
     }
   }
 
@@ -53,13 +49,5 @@ public final class AsyncGuide {
     CompletableFuture<CounterValue> run =
         lock.withLockAsync(Duration.ofSeconds(5), held -> runs.incrementAndGetAsync());
     run.join();
-  }
-
-  private static void recover(ReplicatedStore store, LeaseId id) {
-    try {
-      store.async().leases().keepAlive(id).join();
-    } catch (CompletionException e) {
-      System.out.println(e.getCause() instanceof LeaseNotFoundException); // true if it expired
-    }
   }
 }

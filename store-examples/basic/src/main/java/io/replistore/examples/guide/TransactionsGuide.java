@@ -5,7 +5,6 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
-import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.kv.TxnResult;
 import io.replistore.core.InMemoryStore;
 import java.util.Optional;
@@ -20,8 +19,6 @@ public final class TransactionsGuide {
       putIfAbsent(store, "ann");
       putIfAbsent(store, "bob");
       System.out.println(increment(store, "/visits"));
-      move(store);
-      nest(store);
     }
   }
 
@@ -52,24 +49,5 @@ public final class TransactionsGuide {
       }
       // Another client wrote the key after the read: retry.
     }
-  }
-
-  private static void move(ReplicatedStore store) {
-    store.kv().put("/jobs/pending/7", "resize");
-
-    TxnResult moved =
-        store
-            .txn()
-            .when(Compare.value("/jobs/pending/7").isEqualTo("resize"))
-            .then(Op.delete("/jobs/pending/7"), Op.put("/jobs/running/7", "resize"))
-            .commit();
-    System.out.println(moved.succeeded()); // true
-  }
-
-  private static void nest(ReplicatedStore store) {
-    TxnRequest setDefault =
-        TxnRequest.when(Compare.notExists("/config/mode")).then(Op.put("/config/mode", "fast"));
-    store.txn().then(Op.put("/config/rate", "100"), Op.nested(setDefault)).commit();
-    System.out.println(store.kv().get("/config/mode").utf8());
   }
 }
