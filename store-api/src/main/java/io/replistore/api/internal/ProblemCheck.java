@@ -1,6 +1,5 @@
 package io.replistore.api.internal;
 
-import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.admin.ConfigStatus;
 import io.replistore.api.admin.JobSummary;
@@ -31,7 +30,13 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** One call of {@code Admin.problems}: reads the lists within limits. Not thread-safe. */
+/**
+ * One call of {@code Admin.problems}: reads the lists within limits. Not thread-safe.
+ *
+ * <p>This class and {@link ProblemRules} are in {@code store-api} because the default method needs
+ * them, also without {@code store-core}. They see only the values that the lists return. A rule
+ * that needs the store, such as that for the quota, belongs in {@code store-core}.
+ */
 public final class ProblemCheck {
   /** A client needs several requests per recipe. After this time, each list gets only one step. */
   private static final Duration TIME_MAX = Duration.ofSeconds(3);
@@ -99,8 +104,8 @@ public final class ProblemCheck {
         .toList();
   }
 
-  /** Adds health problems, which keep their order. */
-  public void health(List<Problem> problems) {
+  /** Adds problems that the caller has found. Health problems keep their order. */
+  public void add(List<Problem> problems) {
     found.addAll(problems);
   }
 
@@ -126,11 +131,6 @@ public final class ProblemCheck {
       each(
           rules, "locks", page -> lists.locks().apply(kind, page), lock -> rules.lock(lock, facts));
     }
-  }
-
-  /** Checks the quota of {@code store}. */
-  public void quota(ReplicatedStore store) {
-    attempt("usage", () -> own.quota(store.status(), store.monitoring().reclaimableBytes()));
   }
 
   /** Reports that the check of {@code list} has reached a limit. */

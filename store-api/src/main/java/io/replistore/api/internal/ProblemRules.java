@@ -11,7 +11,6 @@ import io.replistore.api.admin.Problem;
 import io.replistore.api.admin.Problem.Kind;
 import io.replistore.api.admin.Problem.Severity;
 import io.replistore.api.admin.QueueStatus;
-import io.replistore.api.cluster.StoreStatus;
 import io.replistore.api.internal.job.JobDelays;
 import io.replistore.api.internal.job.JobFailures;
 import java.time.Duration;
@@ -29,7 +28,6 @@ public record ProblemRules(String namespace, Consumer<Problem> found) {
 
   private static final Duration RECENT_CHANGE = Duration.ofHours(1);
   private static final Duration REMOVED_AFTER = Duration.ofDays(1);
-  private static final int QUOTA_PERCENT_MAX = 80;
 
   /** Callers that time out or only try leave no waiter, but a semaphore may have free permits. */
   void lock(LockStatus lock, ProblemCheck.Facts facts) {
@@ -127,14 +125,6 @@ public record ProblemRules(String namespace, Consumer<Problem> found) {
         && age.get().compareTo(RECENT_CHANGE) < 0) {
       String text = subject + " was changed " + MessageText.age(age.get()) + " ago";
       add(Kind.CONFIG_CHANGED, Severity.INFO, name, "", text);
-    }
-  }
-
-  void quota(StoreStatus status, long reclaimableBytes) {
-    long bytes = status.liveBytes() - reclaimableBytes;
-    long percent = status.quotaBytes() > 0 ? 100 * bytes / status.quotaBytes() : 0;
-    if (percent >= QUOTA_PERCENT_MAX) {
-      warn(Kind.QUOTA_FILLING, "", "the store uses " + percent + " % of its quota");
     }
   }
 

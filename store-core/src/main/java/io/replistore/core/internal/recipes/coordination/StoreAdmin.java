@@ -72,8 +72,8 @@ record StoreAdmin(ReplicatedStore store, AdminScope scope)
     List<Problem> health =
         health(); // This may wait for members, which must not use up the check's time.
     ProblemCheck check = new ProblemCheck(now(), revision -> Optional.of(scope.ageOf(revision)));
-    check.health(health);
-    check.quota(store);
+    check.add(health);
+    check.attempt("usage", () -> check.add(QuotaProblems.of(store)));
     checkRecipes(check, this, "");
     // A configuration that was never valid may have no history, so only its view reveals it.
     Set<Bytes> namespaces =
