@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * #run}, that calls its {@link JobTask}, and the task comes back to {@link #execute}.
  */
 public final class DueRun {
-  private final JobRunner job;
+  private final RunDispatcher dispatcher;
   private final RunListener listener;
   private final Map<PartitionSchedule, NextRun> calls;
   private final Set<PartitionSchedule> started = ConcurrentHashMap.newKeySet();
@@ -36,8 +36,8 @@ public final class DueRun {
   private volatile @Nullable Throwable failure;
   private volatile boolean isWithdrawn;
 
-  DueRun(JobRunner job, RunListener listener, Map<PartitionSchedule, NextRun> calls) {
-    this.job = job;
+  DueRun(RunDispatcher dispatcher, RunListener listener, Map<PartitionSchedule, NextRun> calls) {
+    this.dispatcher = dispatcher;
     this.listener = listener;
     this.calls = calls;
   }
@@ -50,13 +50,13 @@ public final class DueRun {
   void run() {
     if (isWithdrawn
         || calls.entrySet().stream()
-            .noneMatch(call -> job.mayStart(call.getKey(), call.getValue()))) {
+            .noneMatch(call -> dispatcher.mayStart(call.getKey(), call.getValue()))) {
       discard();
       return;
     }
     boolean mayFollow = false;
     try {
-      mayFollow = job.task().call(this); // An asynchronous method is executed later.
+      mayFollow = dispatcher.task().call(this); // An asynchronous method is executed later.
     } finally {
       if (!mayFollow) {
         discard();
@@ -87,20 +87,20 @@ public final class DueRun {
   public boolean execute(Duration timeout, JobBody body) throws Throwable {
     if (isClaimed.getAndSet(true)) {
       if (!isWithdrawn) {
-        job.ownership().call(null, timeout, body); // Outer advice retries the call.
+        dispatcher.ownership().call(null, timeout, body); // Outer advice retries the call.
       }
       return true;
     }
-    RunFailures failures = new RunFailures(job.ownership(), timeout);
+    RunFailures failures = new RunFailures(dispatcher.ownership(), timeout);
     try {
       calls.forEach(
           (partition, plan) -> {
-            if (job.mayStart(partition, plan)) {
+            if (dispatcher.mayStart(partition, plan)) {
               failures.attempt(partition.hold, run -> call(partition, plan.due(), run, body));
             }
           });
     } finally {
-      job.onRunOver(hasSucceeded, failure);
+      dispatcher.onRunOver(hasSucceeded, failure);
       listener.onOver(calls, started);
     }
     failures.throwFirst();
@@ -118,7 +118,7 @@ public final class DueRun {
     CompletableFuture<?> unused =
         outcome.thenAccept(
             how -> {
-              job.status()
+              dispatcher
                   .events()
                   .add(how == Outcome.SUCCEEDED ? JobEvents.Count.RAN : JobEvents.Count.FAILED);
               listener.onEnd(partition, due, how, true);
@@ -126,7 +126,7 @@ public final class DueRun {
     // As in the record, so that a repeated run sees the same due time.
     run.bind(
         () -> {
-          job.onDueTimeRead();
+          dispatcher.onDueTimeRead();
           return due.truncatedTo(ChronoUnit.MILLIS);
         },
         () -> outcome.complete(outcomeOf(run, Outcome.INTERRUPTED)));
@@ -136,7 +136,8 @@ public final class DueRun {
       hasSucceeded = hasSucceeded || outcome.join() == Outcome.SUCCEEDED;
     } catch (Throwable e) {
       outcome.complete(
-          outcomeOf(run, job.catchesUp() && isOutage(e) ? Outcome.INTERRUPTED : Outcome.FAILED));
+          outcomeOf(
+              run, dispatcher.catchesUp() && isOutage(e) ? Outcome.INTERRUPTED : Outcome.FAILED));
       if (outcome.join() == Outcome.FAILED && !isOutage(e)) {
         failure = e;
       }
@@ -145,7 +146,7 @@ public final class DueRun {
   }
 
   private boolean awaitStart(PartitionSchedule partition, Instant due) {
-    long begun = job.ownership().host().nanos();
+    long begun = dispatcher.ownership().host().nanos();
     try {
       return listener
           .onStart(partition, due)
@@ -156,7 +157,7 @@ public final class DueRun {
     } catch (ExecutionException | TimeoutException e) {
       return false;
     } finally {
-      storeNanos.addAndGet(job.ownership().host().nanos() - begun);
+      storeNanos.addAndGet(dispatcher.ownership().host().nanos() - begun);
     }
   }
 
