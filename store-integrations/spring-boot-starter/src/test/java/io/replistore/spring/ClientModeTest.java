@@ -141,21 +141,21 @@ class ClientModeTest {
     client()
         .withPropertyValues(
             "replistore.member=worker-1",
-            AdminEndpointTest.OPERATIONS,
+            AdminEndpointFixture.OPERATIONS,
             "management.endpoints.web.exposure.include=replistore",
             "management.endpoint.replistore.access=UNRESTRICTED")
         .run(
             context -> {
               awaitReady(context);
               assertThat(context).doesNotHaveBean(WebOperations.class);
-              AdminEndpointTest.post(context, 404, "upgrade/finalize", Map.of());
+              AdminEndpointFixture.post(context, 404, "upgrade/finalize", Map.of());
               long token =
                   server.coordination().lock("a/b").lock(Duration.ofMinutes(1)).token().value();
               assertThat(
-                      AdminEndpointTest.get(context, 200, "locks", Map.of())
+                      AdminEndpointFixture.get(context, 200, "locks", Map.of())
                           .findValuesAsText("name"))
                   .containsExactly("a/b");
-              AdminEndpointTest.post(
+              AdminEndpointFixture.post(
                   context, 200, "locks/release", Map.of("name", "a/b", "token", token));
               assertThat(context.getBean(ClientEndpoint.class).health())
                   .containsEntry("self", "worker-1")

@@ -1,7 +1,7 @@
 package io.replistore.spring;
 
-import static io.replistore.spring.AdminEndpointTest.get;
-import static io.replistore.spring.AdminEndpointTest.post;
+import static io.replistore.spring.AdminEndpointFixture.get;
+import static io.replistore.spring.AdminEndpointFixture.post;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.ReplicatedStore;
@@ -17,7 +17,7 @@ class ConfigEndpointTest {
   private static final String SHOW = "management.endpoint.replistore.show-values=always";
   private static final ApplicationContextRunner CHANGES =
       ReplistoreAutoConfigurationTest.MEMORY.withPropertyValues(
-          "management.endpoints.web.exposure.include=replistore", AdminEndpointTest.CHANGES);
+          "management.endpoints.web.exposure.include=replistore", AdminEndpointFixture.CHANGES);
 
   private static ConfigView<Integer> open(ApplicationContext context, String prefix) {
     return context

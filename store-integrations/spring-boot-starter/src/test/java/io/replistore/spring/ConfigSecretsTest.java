@@ -1,7 +1,7 @@
 package io.replistore.spring;
 
-import static io.replistore.spring.AdminEndpointTest.get;
-import static io.replistore.spring.AdminEndpointTest.post;
+import static io.replistore.spring.AdminEndpointFixture.get;
+import static io.replistore.spring.AdminEndpointFixture.post;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -109,7 +109,7 @@ class ConfigSecretsTest {
       ReplistoreAutoConfigurationTest.MEMORY
           .withUserConfiguration(Application.class)
           .withPropertyValues(
-              AdminEndpointTest.CHANGES,
+              AdminEndpointFixture.CHANGES,
               "management.endpoints.web.exposure.include=replistore",
               "replistore.config.prefix=/c/source/",
               "replistore.gateway.listen=127.0.0.1:0",

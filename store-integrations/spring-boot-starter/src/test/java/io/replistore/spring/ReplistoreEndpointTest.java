@@ -258,7 +258,7 @@ class ReplistoreEndpointTest {
                           .getStatus())
                   .isEqualTo(200);
               assertThat(endpoint.health()).doesNotContainKey("rollbackWindow");
-              AdminEndpointTest.post(context, 200, "upgrade/finalize", Map.of());
+              AdminEndpointFixture.post(context, 200, "upgrade/finalize", Map.of());
             });
   }
 
@@ -302,7 +302,7 @@ class ReplistoreEndpointTest {
                           assertThat(endpoint.health().get("elections"))
                               .extracting("billing.leader")
                               .isEqualTo("local"));
-              assertThat(AdminEndpointTest.get(context, 501, "queues", Map.of()).toString())
+              assertThat(AdminEndpointFixture.get(context, 501, "queues", Map.of()).toString())
                   .contains("admin(options)");
               SimpleMeterRegistry registry = new SimpleMeterRegistry();
               context

@@ -192,7 +192,7 @@ class CtlAdminTest {
     }
   }
 
-  /** {@code AdminEndpointTest} checks the other column of the table. */
+  /** {@code AdminEndpointRepairsTest} checks the other column of the table. */
   @Test
   void repeatedRepairs_haveTheExitCodesOfTheRunbook() throws IOException {
     List<MatchResult> rows =
