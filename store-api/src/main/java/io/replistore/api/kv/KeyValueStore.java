@@ -148,8 +148,8 @@ public interface KeyValueStore {
    * member alone, by the thread that consumes the stream. The stream need not be closed.
    *
    * <p>If the revision is compacted before the stream has been consumed, the stream operation that
-   * fetches the next page throws {@link CompactedException}. If the store is closed before that, it
-   * throws {@link StoreClosedException}.
+   * fetches the next page throws {@link CompactedException}. If the store is closed before the
+   * stream has been consumed, that operation throws {@link StoreClosedException}.
    *
    * <p>The limit in the options applies to the whole stream, not to a page.
    *

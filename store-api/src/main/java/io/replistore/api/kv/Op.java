@@ -105,7 +105,7 @@ public sealed interface Op {
    * @throws EmptyKeyException if {@code key} is empty
    */
   static Op put(Bytes key, Bytes value, UnaryOperator<PutOptions> options) {
-    // In Put, null means "keep the current value". Only touch may pass it.
+    // In Put, null means "keep the current value". Only touch may pass null.
     Objects.requireNonNull(value, "value");
     return new Put(key, value, options.apply(PutOptions.DEFAULT));
   }

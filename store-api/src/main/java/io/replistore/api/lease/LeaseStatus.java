@@ -15,7 +15,7 @@ import java.util.List;
  * @param granted the granted TTL
  * @param remaining how long the lease lives without a renewal; zero if it has expired and its keys
  *     are about to be deleted. After a leader change this can exceed the granted TTL, to compensate
- *     for the time in which it could not be renewed
+ *     for the time in which the lease could not be renewed
  * @param keys the keys that are attached to the lease, in order
  */
 public record LeaseStatus(

@@ -7,11 +7,11 @@ package io.replistore.api.watch;
  *   <li>Thread: one of the store's listener threads, not always the same one; one call at a time.
  *   <li>Order: by revision. No change is lost, duplicated or reordered, and all changes of a
  *       revision are in the same signal.
- *   <li>Blocking: allowed, and so is calling the store. It delays this watcher, which later catches
- *       up from the history, but it never delays a write or loses an event. A blocked thread is
- *       replaced, so other listeners are not delayed unless more than 256 block at the same time. A
- *       call that takes more than 5 seconds is logged. If a watcher falls so far behind that its
- *       next changes are compacted, it receives {@link WatchSignal.Compacted}.
+ *   <li>Blocking: allowed, and so is calling the store. Blocking delays this watcher, which later
+ *       catches up from the history, but never delays a write or loses an event. A blocked thread
+ *       is replaced, so other listeners are not delayed unless more than 256 block at the same
+ *       time. A call that takes more than 5 seconds is logged. If a watcher falls so far behind
+ *       that its next changes are compacted, it receives {@link WatchSignal.Compacted}.
  *   <li>Exceptions: an exception ends the watcher. Its last signal is then {@link
  *       WatchSignal.Closed} with that exception as the cause. An exception from the last signal
  *       itself is only logged.

@@ -12,10 +12,10 @@ public interface Watcher extends AutoCloseable {
   KeyRange range();
 
   /**
-   * Requests a {@link WatchSignal.Progress}. It is delivered as soon as the listener has received
-   * all changes up to the current revision of this member, even if there are none. If the watch
-   * starts at a future revision, it is delivered when the revision before that one is reached. Does
-   * nothing if the watch has ended.
+   * Requests a {@link WatchSignal.Progress}. The signal is delivered as soon as the listener has
+   * received all changes up to the current revision of this member, even if there are none. If the
+   * watch starts at a future revision, the signal is delivered when the revision before the start
+   * is reached. Does nothing if the watch has ended.
    */
   void requestProgress();
 

@@ -12,9 +12,9 @@ import java.util.function.UnaryOperator;
 
 /**
  * Registers watchers, which report changes of keys. A watcher is served by this member from its own
- * data, so there is no connection that could be lost; a client resumes it by itself. It reports a
- * change when this member has applied it, which may be before or after the writer receives its
- * response.
+ * data, so there is no connection that could be lost; a client resumes its watchers by itself. A
+ * watcher reports a change when this member has applied it, which may be before or after the writer
+ * receives its response.
  *
  * <p>The guarantees are those of etcd v3: events are ordered by revision; no event is delivered
  * twice; all events of a revision are delivered together; no event is missing in between; a watch

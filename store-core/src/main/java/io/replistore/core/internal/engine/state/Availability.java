@@ -9,13 +9,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Whether a member serves requests, and why not. Its {@link Host} owns the current value.
  *
- * @param cause the failure that interrupted serving; null while it serves
- * @param isRepairing whether its data is being replaced, or will be
+ * @param cause the failure that interrupted serving; null while the member serves
+ * @param isRepairing whether the member's data is being replaced, or will be
  * @param epoch increases with each suspension. The discarded data may have differed from the
  *     cluster's, so revisions of different epochs must not be compared: the new data can have a
- *     lower revision, or other content at the same one
- * @param repairs how many repairs it has completed
- * @param readableFrom older revisions were only passed through while it caught up
+ *     lower revision, or other content at the same revision
+ * @param repairs how many repairs the member has completed
+ * @param readableFrom older revisions were only passed through while the member caught up
  */
 public record Availability(
     Mode mode,
@@ -38,13 +38,13 @@ public record Availability(
     STOPPED
   }
 
-  /** Suspended until its data is replaced with a copy. */
+  /** Suspended until the member's data is replaced with a copy. */
   public Availability awaitingRepair(StoreException failure) {
     return new Availability(
         Mode.AWAITING_REPAIR, failure, true, epoch + 1, repairs, Long.MAX_VALUE);
   }
 
-  /** Suspended until it has opened its own data again. */
+  /** Suspended until the member has opened its own data again. */
   public Availability awaitingReopen(StoreException failure) {
     return new Availability(Mode.HALTED, failure, isRepairing, epoch + 1, repairs, Long.MAX_VALUE);
   }
@@ -85,12 +85,14 @@ public record Availability(
     return mode != Mode.SERVING && mode != Mode.STOPPED;
   }
 
-  /** A copy, for the caller, of the failure that halted replication; null if that is running. */
+  /**
+   * A copy, for the caller, of the failure that halted replication; null if replication is running.
+   */
   public @Nullable StoreException failure() {
     return cause == null || mode == Mode.CATCHING_UP ? null : Rethrown.here(cause);
   }
 
-  /** As {@link #failure}, but null while a repair is expected to end it. */
+  /** As {@link #failure}, but null while a repair is expected to end the failure. */
   public @Nullable StoreException reportedFailure() {
     return mode == Mode.AWAITING_REPAIR ? null : failure();
   }

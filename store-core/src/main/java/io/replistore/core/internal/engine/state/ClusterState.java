@@ -18,12 +18,12 @@ public interface ClusterState extends Cluster {
 
   Term term();
 
-  /** The release that all members are known to run. A store without peers runs this one. */
+  /** The release that all members are known to run. A store without peers runs this release. */
   default ClusterVersion version() {
     return ClusterVersion.CURRENT;
   }
 
-  /** Identifies the log, given the member table's cluster ID; 0 while that is unknown. */
+  /** Identifies the log, given the member table's cluster ID; 0 while the ID is unknown. */
   default long history(long clusterId) {
     return clusterId;
   }

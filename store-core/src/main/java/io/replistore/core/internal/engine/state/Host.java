@@ -29,7 +29,7 @@ public interface Host {
    */
   default void admit() {}
 
-  /** How long this member has been unable to apply writes; zero if it can. */
+  /** How long this member has been unable to apply writes; zero while apply works. */
   default Duration stalledFor() {
     return Duration.ZERO;
   }
@@ -52,7 +52,9 @@ public interface Host {
     return false;
   }
 
-  /** The size that the members' volumes hold. Compaction follows it, but it rejects no writes. */
+  /**
+   * The size that the members' volumes hold. This quota triggers compaction, but rejects no writes.
+   */
   default Quota diskQuota() {
     return new Quota(0);
   }

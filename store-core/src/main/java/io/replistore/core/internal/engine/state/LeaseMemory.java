@@ -6,7 +6,7 @@ import java.util.function.LongSupplier;
 
 /**
  * Limits the leases that the leader must hold on its heap. Any member may become the leader, so
- * each one compares them with its own heap.
+ * each member compares these leases with its own heap.
  *
  * @param tracked counts these leases
  * @param bytesMax the heap that they may take
@@ -19,7 +19,7 @@ public record LeaseMemory(LongSupplier tracked, long bytesMax) {
     return tracked.getAsLong() * MemoryBudget.LEASE_BYTES;
   }
 
-  /** Whether it is time for a warning. */
+  /** Whether the leases take enough heap for a warning. */
   public boolean isLow() {
     return bytes() >= bytesMax / 4;
   }
@@ -28,7 +28,10 @@ public record LeaseMemory(LongSupplier tracked, long bytesMax) {
     return bytes() >= bytesMax;
   }
 
-  /** Whether a lease with this TTL may be granted. Short ones may exceed the limit by 5 %. */
+  /**
+   * Whether a lease with this TTL may be granted. Leases with a short TTL may exceed the limit by 5
+   * %.
+   */
   public boolean admits(long ttlMillis) {
     return bytes() < bytesMax + (ttlMillis <= SESSION_TTL_MILLIS ? bytesMax / 20 : 0);
   }

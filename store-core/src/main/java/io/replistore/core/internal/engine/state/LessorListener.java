@@ -28,7 +28,7 @@ public record LessorListener(Lessor lessor) implements LeaseListener {
     }
   }
 
-  /** The clock of {@code state}, as {@link Lessor#startClock} needs it. */
+  /** The clock of {@code state}, as {@link Lessor#startClock} needs. */
   public static Schedule schedule(LocalState state) {
     return schedule(state.leases().clock());
   }

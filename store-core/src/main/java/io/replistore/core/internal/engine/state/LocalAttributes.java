@@ -21,7 +21,7 @@ public final class LocalAttributes {
   /**
    * Adds or replaces an attribute.
    *
-   * @throws InvalidArgumentException if it is too long, or there would be too many
+   * @throws InvalidArgumentException if the attribute is too long, or there would be too many
    */
   public void set(String name, String value) {
     if (name.length() + value.length() > CHARS_MAX) {

@@ -47,8 +47,8 @@ import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 
 /**
- * The local part of a member: the data, the state machine that changes it, and the watchers. It
- * does not know how commands are replicated, nor when a read is linearizable.
+ * The local part of a member: the data, the state machine that changes the data, and the watchers.
+ * This class does not know how commands are replicated, nor when a read is linearizable.
  */
 public final class LocalState implements AutoCloseable {
   private final MemberId self;
@@ -101,7 +101,7 @@ public final class LocalState implements AutoCloseable {
   }
 
   /**
-   * Opens the state with the content of {@code storage}. The storage is closed with it, or
+   * Opens the state with the content of {@code storage}. The storage is closed with the state, or
    * immediately if this throws.
    */
   public LocalState(
@@ -250,7 +250,7 @@ public final class LocalState implements AutoCloseable {
     return quota;
   }
 
-  /** Whether the history is compacted before it fills the quota. */
+  /** Whether the history is compacted before filling the quota. */
   public boolean reclaimsHistory() {
     return reclaimsHistory;
   }
@@ -269,7 +269,10 @@ public final class LocalState implements AutoCloseable {
     return ages.ages();
   }
 
-  /** Runs {@code observer} now, and on the apply thread after each commit. It must not block. */
+  /**
+   * Runs {@code observer} now, and on the apply thread after each commit. The observer must not
+   * block.
+   */
   public void observe(Runnable observer) {
     observers.add(observer);
     observer.run();
@@ -302,8 +305,9 @@ public final class LocalState implements AutoCloseable {
   /**
    * What this member reports about itself.
    *
-   * @param committedIndex the last log entry that it knows to be committed
-   * @param appliedIndex the last one that it has applied; not all of them change the data
+   * @param committedIndex the last log entry that this member knows to be committed
+   * @param appliedIndex the last entry that this member has applied; not all entries change the
+   *     data
    */
   public MemberReport report(Role role, Term term, long committedIndex, long appliedIndex) {
     StoreMeta meta = store.meta();
@@ -394,7 +398,7 @@ public final class LocalState implements AutoCloseable {
 
   /** Throws if the reader of {@code copy} must stop because its data is going away. */
   public void checkReadable(StateCopy copy) {
-    // A close or a repair stops serving before it recalls the copy. Reading in the opposite order
+    // A close or a repair stops serving before recalling the copy. Reading in the opposite order
     // ensures that neither is mistaken for a snapshot.
     boolean isRecalled = copy.isRecalled().getAsBoolean();
     serving.check();
@@ -409,7 +413,7 @@ public final class LocalState implements AutoCloseable {
     return serving.read(store, reader);
   }
 
-  /** Reports a failure of this member. Only the first one counts. */
+  /** Reports a failure of this member. Only the first failure counts. */
   public void fail(StoreException cause) {
     host.onFailure(this, cause);
   }
@@ -440,7 +444,7 @@ public final class LocalState implements AutoCloseable {
    * Releases the watchers once the member has caught up.
    *
    * @param serveFrom makes the host serve from a revision; false if the member has failed meanwhile
-   * @return its result
+   * @return the result of {@code serveFrom}
    */
   public boolean resume(LongPredicate serveFrom) {
     long revision = store.revision();
@@ -465,7 +469,7 @@ public final class LocalState implements AutoCloseable {
     }
   }
 
-  /** Closes it as a crash would: changes that were not flushed are lost. */
+  /** Closes the state as a crash would: changes that were not flushed are lost. */
   public void abandon() {
     compactor.stop();
     endServing();

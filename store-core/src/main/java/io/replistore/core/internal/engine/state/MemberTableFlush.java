@@ -14,8 +14,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Flushes the state soon after the member table has changed. A member that starts needs the table
- * before a leader announces what to replay: to find its peers, and to detect that it is a clone.
- * With few writes, no other flush may occur for months.
+ * before a leader announces what to replay: to find its peers, and to detect a cloned data
+ * directory. With few writes, no other flush may occur for months.
  */
 final class MemberTableFlush {
   private static final Logger log = LoggerFactory.getLogger(MemberTableFlush.class);

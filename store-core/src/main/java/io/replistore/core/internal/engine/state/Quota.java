@@ -16,7 +16,8 @@ public record Quota(long bytes) {
 
   /**
    * With a smaller history budget, compactions would follow each other closely and end watchers
-   * that are only slightly behind. Current data has filled the store then, so it rejects writes.
+   * that are only slightly behind. Current data has filled the store then, so the store rejects
+   * writes.
    */
   private static final int BUDGET_PERCENT_MIN = 4;
 
@@ -41,8 +42,8 @@ public record Quota(long bytes) {
   }
 
   /**
-   * How many bytes of history a compaction should retain now: half of the budget, or less if
-   * admitting writes requires it. Empty if compaction is not needed, or would not help.
+   * How many bytes of history a compaction should retain now: half of the budget, or less if writes
+   * could not be admitted otherwise. Empty if compaction is not needed, or would not help.
    *
    * @param cost the cost of a rejected write that is to be retried; otherwise 0
    */

@@ -6,8 +6,8 @@ import io.replistore.core.internal.store.codec.StoreSize;
 
 /**
  * Whether a member reports its store as full. The state machine clears its alarm on every admitted
- * write, also on one that uses the reserve and frees nothing. So the member keeps an alarm that it
- * has seen until space may have been freed, which takes a compaction.
+ * write, also on a write that uses the reserve and frees nothing. So the member keeps a raised
+ * alarm until space may have been freed, which takes a compaction.
  */
 final class QuotaAlarm {
   private static final long NEVER = Long.MIN_VALUE;
@@ -22,7 +22,7 @@ final class QuotaAlarm {
     this.quotaBytes = quota.bytes();
   }
 
-  /** Updates the alarm from {@code meta}, and returns whether it is raised. */
+  /** Updates the alarm from {@code meta}, and returns whether the alarm is raised. */
   synchronized boolean update(StoreMeta meta) {
     long used = meta.size().liveBytes();
     if (quotaBytes == 0 || used <= StoreSize.lowWater(quotaBytes)) {

@@ -7,13 +7,13 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * A memory budget for read responses under construction, per response and in total. It keeps reads
- * from exhausting a member's heap, however small that is.
+ * A memory budget for read responses under construction, per response and in total. The budget
+ * keeps reads from exhausting even a small heap.
  */
 public final class ResponseBudget {
   /**
    * Budget is reserved in steps of this size. Smaller responses reserve nothing: they cannot fill
-   * the heap, and large ones cannot starve them.
+   * the heap, and large responses cannot starve them.
    */
   static final int STEP = ByteBudget.SMALL_BYTES;
 
@@ -32,17 +32,17 @@ public final class ResponseBudget {
   }
 
   /**
-   * The size limit of a write's response, which exists in up to four copies until the caller has
-   * it. The same limit applies to the total for writes that are applied together.
+   * The size limit of a write's response, which exists in up to four copies on its way to the
+   * caller. The same limit applies to the total for writes that are applied together.
    */
   public long changeBytesMax() {
     return Math.min(responseBytesMax, total.bytesMax() / 2);
   }
 
   /**
-   * Runs {@code read}, which meters its response as it grows.
+   * Runs {@code read}, which meters its growing response.
    *
-   * @throws OverloadedException if other responses hold the budget that it needs
+   * @throws OverloadedException if other responses hold the budget that the read needs
    */
   public <T> T give(Function<ResponseSize, T> read) {
     return give(read, response -> {});
@@ -64,7 +64,7 @@ public final class ResponseBudget {
   private final class Share {
     private long bytes;
 
-    /** A sole response always fits, because it may be a single entry of any size. */
+    /** A sole response always fits, because even a single entry may have any size. */
     void grow(long size) {
       long more = size - bytes;
       if (more <= STEP) {

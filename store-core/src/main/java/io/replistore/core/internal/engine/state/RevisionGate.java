@@ -27,8 +27,8 @@ public final class RevisionGate {
 
   /**
    * All waiters, ordered by revision. A tree, so that a waiter whose timeout has passed is removed
-   * quickly: if thousands of them time out at once, the apply thread must not be blocked by that
-   * for long.
+   * quickly: if thousands of them time out at once, the apply thread must not be blocked for long
+   * by their removal.
    */
   @GuardedBy("lock")
   private final TreeSet<Waiter> waiters =
@@ -165,7 +165,7 @@ public final class RevisionGate {
     ready.forEach(waiter -> waiter.passed.complete(null));
   }
 
-  /** Fails all reads that wait, and all later ones, with {@code cause}. */
+  /** Fails all reads that wait, and all later reads, with {@code cause}. */
   public void fail(StoreException cause) {
     List<Waiter> failed;
     lock.lock();

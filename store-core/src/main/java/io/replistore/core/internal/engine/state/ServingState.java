@@ -22,7 +22,9 @@ public final class ServingState {
     return host.availability();
   }
 
-  /** How long this member has been unable to apply writes; zero if it can. Does not block. */
+  /**
+   * How long this member has been unable to apply writes; zero while apply works. Does not block.
+   */
   public Duration stalledFor() {
     return host.stalledFor();
   }
@@ -31,7 +33,7 @@ public final class ServingState {
     host.admit();
   }
 
-  /** Why a new request is rejected; null if it is served. */
+  /** Why a new request is rejected; null if requests are served. */
   public @Nullable StoreException rejection() {
     admit();
     return now().rejection();
@@ -55,7 +57,9 @@ public final class ServingState {
     }
   }
 
-  /** Reads the newest state for a client, who may retry if it hits damage that is repaired. */
+  /**
+   * Reads the newest state for a client, which may retry if the read hits damage that is repaired.
+   */
   <T> T read(MvccStore store, Function<ReadView, T> reader) {
     try {
       return store.read(

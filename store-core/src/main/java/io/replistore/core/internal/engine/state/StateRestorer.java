@@ -26,7 +26,7 @@ public record StateRestorer(RestoreOptions options, StoreLimits limits) {
    * must be discarded.
    *
    * @throws io.replistore.api.error.InvalidBackupException if the backup is unusable
-   * @throws io.replistore.api.error.LimitExceededException if it exceeds the limits
+   * @throws io.replistore.api.error.LimitExceededException if the backup exceeds the limits
    * @throws io.replistore.api.error.CompactedException if the requested revision is older than its
    *     history
    * @throws io.replistore.api.error.FutureRevisionException if the requested revision is newer than

@@ -13,9 +13,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Persists a member's {@link RevisionAges}. They are saved on close. Once they have been queried or
- * loaded, they are also saved at growing intervals, so that a process that keeps crashing early
- * still makes progress.
+ * Persists a member's {@link RevisionAges}. The ages are saved on close. Once queried or loaded,
+ * the ages are also saved at growing intervals, so that a process that keeps crashing early still
+ * makes progress.
  */
 final class StoredAges {
 
@@ -23,7 +23,8 @@ final class StoredAges {
   private static final Duration INTERVAL_MAX = Duration.ofMinutes(10);
 
   /**
-   * Each save flushes, which leaves a file of revisions that stays open until they are compacted.
+   * Each save flushes, which leaves a file of revisions that stays open until those revisions are
+   * compacted.
    */
   private static final int INTERVAL_GROWTH = 8;
 

@@ -23,7 +23,7 @@ final class BatchResponseLimit {
     this.budget = new ByteBudget(bytesMax);
   }
 
-  /** Returns {@code outcome}, without its response if that does not fit. */
+  /** Returns {@code outcome}, without its response if the response does not fit. */
   Outcome fit(Outcome outcome) {
     if (!(outcome instanceof Outcome.Done done)) {
       return outcome;

@@ -11,27 +11,27 @@ import io.replistore.core.internal.store.mvcc.dedup.OutcomeTable;
 import java.util.function.Supplier;
 
 /**
- * Applies a command at most once, however many copies of it are in the log. A proposer that does
- * not know whether its command committed proposes it again; the original may then enter the log
+ * Applies a command at most once, however many copies are in the log. A proposer that does not know
+ * whether its command committed proposes the command again; the original may then enter the log
  * before the retry, after it, or never.
  *
  * <p><b>Invariant.</b> <i>Of all copies of a command, at most the first in the log is applied. The
- * others change nothing and have its outcome or {@link Outcome.Forgotten}.</i>
+ * other copies change nothing, and have the outcome of the first or {@link Outcome.Forgotten}.</i>
  *
  * <p>Every copy comes after {@link RequestId#afterIndex()}: that entry was committed before the
  * first copy was proposed, and a later entry cannot take a committed index. The remembered outcomes
- * are the newest ones, without gaps: all those after {@link OutcomeTable#forgottenIndex()}. So
- * there are two cases for a copy whose command is not remembered:
+ * are the newest, without gaps: every outcome after {@link OutcomeTable#forgottenIndex()}. So there
+ * are two cases for a copy whose command is not remembered:
  *
  * <ul>
  *   <li>Every outcome after {@code afterIndex} is remembered. Then there was no earlier copy, and
- *       this one is applied and remembered.
- *   <li>Some were evicted. Then there may have been an earlier copy, and this one is skipped. So
- *       are all later copies, because {@code forgottenIndex} only grows.
+ *       this copy is applied and remembered.
+ *   <li>Some outcomes were evicted. Then there may have been an earlier copy, and this copy is
+ *       skipped. So are all later copies, because {@code forgottenIndex} only grows.
  * </ul>
  *
  * <p>The decision depends only on the log, so all members agree. Sessions need not be opened, kept
- * alive or closed, and an old one cannot be mistaken for a new one.
+ * alive or closed, and an old session cannot be mistaken for a new session.
  */
 final class Deduplicator {
   private final OutcomeTable table;
@@ -44,7 +44,7 @@ final class Deduplicator {
     }
   }
 
-  /** Replaces the remembered outcomes with those in {@code view}. */
+  /** Replaces the remembered outcomes with the outcomes in {@code view}. */
   void reload(ReadView view) {
     table.reload(view);
   }
@@ -85,7 +85,7 @@ final class Deduplicator {
   }
 
   private boolean mayBeForgotten(RequestId requestId, LogEntry entry) {
-    // A copy cannot be at or before its afterIndex; our proposers never send that.
+    // A copy cannot be at or before its afterIndex; our proposers never send such a copy.
     return table.forgottenIndex() > requestId.afterIndex()
         || requestId.afterIndex() >= entry.index();
   }

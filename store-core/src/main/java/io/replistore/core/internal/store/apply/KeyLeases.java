@@ -19,7 +19,10 @@ final class KeyLeases implements RequestApplier.Leases {
   /** The leases of single keys that have lost their key. */
   private final List<LeaseId> orphans = new ArrayList<>();
 
-  /** The leases that puts of this command name. All are known before its first change. */
+  /**
+   * The leases that puts of this command name. All of these leases are known before its first
+   * change.
+   */
   private final List<LeaseId> named = new ArrayList<>();
 
   KeyLeases(MvccWriter writer, LeaseTable table, LeaseApplier leases) {

@@ -37,8 +37,8 @@ final class LeaseApplier {
   }
 
   /**
-   * The time of this command. An entry without one reached the leader before it continued the clock
-   * from the stored time, so a TTL that counts from there is not too short.
+   * The time of this command. An entry without a time arrived before the leader continued the clock
+   * from the stored time, so a TTL that counts from the stored time is not too short.
    */
   private long now() {
     return leases.advanceTo(entry.timeNanos().orElse(0));
@@ -190,14 +190,15 @@ final class LeaseApplier {
     return ranges.stream().anyMatch(range -> StoredLeases.hasKeyIn(writer, id, range));
   }
 
-  /** The entry of {@code lease}; null if it has ended, even if its ID was granted again. */
+  /** The entry of {@code lease}; null if the lease has ended, even if its ID was granted again. */
   private LeaseCodec.@Nullable Entry find(GrantedLease lease) {
     LeaseCodec.Entry found = get(lease.id());
     if (found != null && found.grantedIndex() == lease.grantedIndex()) {
       return found;
     }
     if (hasClock() && (found == null || found.isScheduled())) {
-      // The leader may not know, because a large delete does not report its scheduled leases.
+      // The leader may not know that the lease has ended, because a large delete does not report
+      // its scheduled leases.
       reports.ended(lease.id());
     }
     return null;

@@ -6,8 +6,9 @@ import io.replistore.core.internal.store.command.Command.GrantedLease;
 import java.util.OptionalLong;
 
 /**
- * Notified of lease changes once they are committed. A lease that is granted and ends before that
- * is not reported at all. Called only on the apply thread; must return quickly and never block.
+ * Notified of lease changes once they are committed. A lease that is granted and ends within one
+ * commit is not reported at all. Called only on the apply thread; must return quickly and never
+ * block.
  */
 public interface LeaseListener {
   /** A no-op listener. */
@@ -16,7 +17,7 @@ public interface LeaseListener {
   /** A lease was granted that the leader must track. */
   default void onGranted(GrantedLease lease, long ttlMillis) {}
 
-  /** A scheduled lease was renewed, and the leader must track it from now on. */
+  /** A scheduled lease was renewed, and the leader must track the lease from now on. */
   default void onUnscheduled(GrantedLease lease, long ttlMillis) {}
 
   /** A lease was revoked, or has expired. */

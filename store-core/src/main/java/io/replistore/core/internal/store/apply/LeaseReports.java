@@ -18,7 +18,7 @@ final class LeaseReports {
   private final LeaseListener listener;
   private final ArrayList<Runnable> reports = new ArrayList<>();
 
-  /** Those of the {@link #reports} that are about a grant. */
+  /** The {@link #reports} that are about a grant. */
   private final Map<LeaseId, Runnable> grants = new TreeMap<>();
 
   private ScheduleCodec.Clock reportedClock = ScheduleCodec.Clock.ZERO;
@@ -62,7 +62,8 @@ final class LeaseReports {
       reports.add(() -> listener.onEnded(id));
     } else {
       // The same log entry may grant the ID again, and the two leases would be indistinguishable.
-      // So the listener must not learn of the ended one, or it would propose its expiry.
+      // So the listener must not learn of the ended lease, or the leader would propose that lease's
+      // expiry.
       reports.remove(unreported);
     }
   }

@@ -8,15 +8,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * A command with its position in the log.
  *
- * @param index the log index. It increases, except that the commands of one entry share it; each of
- *     those has an origin
- * @param term the term in which it was proposed
+ * @param index the log index. Indexes increase, except that the commands of one entry share an
+ *     index; each such command has a request ID
+ * @param term the term in which the command was proposed
  * @param command the command
- * @param requestId its identity for deduplication; null if it is proposed at most once
- * @param awaited whether a caller on this member waits for the response; if not, none is built.
- *     This affects neither the state nor whether the command is rejected
- * @param timeNanos the replicated clock when the leader appended it; empty if the leader had not
- *     started the clock
+ * @param requestId the command's identity for deduplication; null if the command is proposed at
+ *     most once
+ * @param awaited whether a caller on this member waits for the response; if not, no response is
+ *     built. The flag affects neither the state nor whether the command is rejected
+ * @param timeNanos the replicated clock when the leader appended the entry; empty if the leader had
+ *     not started the clock
  */
 public record LogEntry(
     long index,

@@ -33,7 +33,7 @@ final class MemberApplier {
     return table.version();
   }
 
-  /** Replaces the table with the one in {@code view}. */
+  /** Replaces the table with the table in {@code view}. */
   void reload(ReadView view) {
     table = view.members();
     holder.publish(table);

@@ -190,7 +190,8 @@ public final class MvccStateMachine implements StateMachine {
 
   @Override
   public void saveSnapshot(Path directory) {
-    // Entries that changed nothing are not committed individually, but a snapshot must cover them.
+    // Entries that changed nothing are not committed individually, but a snapshot must cover those
+    // entries.
     try (MvccWriter writer = store.newWriter()) {
       writer.commit(appliedIndex, appliedTerm);
     }

@@ -9,9 +9,9 @@ import io.replistore.core.internal.store.mvcc.MvccWriter;
 
 /**
  * Rejects writes that would exceed the quota. The first rejection raises an alarm, which is part of
- * the replicated state. While it is raised, every write that needs space is rejected, so that a
- * store near its quota does not arbitrarily accept small requests and reject large ones. The alarm
- * clears when the size drops to the low-water mark. One instance per request.
+ * the replicated state. While the alarm is raised, every write that needs space is rejected, so
+ * that a store near its quota does not arbitrarily accept small requests and reject large requests.
+ * The alarm clears when the size drops to the low-water mark. One instance per request.
  */
 final class QuotaGuard {
   private final MvccWriter writer;
@@ -24,10 +24,10 @@ final class QuotaGuard {
   }
 
   /**
-   * Admits {@code command}, or rejects it and raises the alarm.
+   * Admits {@code command}, or raises the alarm and throws.
    *
    * @param quotaBytes 0 for none
-   * @throws NoSpaceException if it is rejected
+   * @throws NoSpaceException if the command is rejected
    */
   void admit(Command command, long quotaBytes) {
     long cost = new WriteCost(this::storedValueBytes).of(command);

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Executes the puts, deletes and transactions of one request. If no caller awaits the response,
- * nothing is read for it: the results have no entries and are discarded.
+ * nothing is read for a response: the results have no entries and are discarded.
  */
 final class RequestApplier extends TxnRunner {
   private final MvccWriter writer;
@@ -48,7 +48,7 @@ final class RequestApplier extends TxnRunner {
       return 0;
     }
 
-    /** A key that did not have this lease is attached to it. */
+    /** A put has attached a key that did not have this lease before. */
     default void onAttached(LeaseId id) {}
   }
 
@@ -59,7 +59,7 @@ final class RequestApplier extends TxnRunner {
     this.awaited = awaited;
   }
 
-  /** Executes a transaction, or rejects it before it changes anything. */
+  /** Executes a transaction. A rejection comes before the first change. */
   Result txn(TxnRequest request, long responseBytesMax, boolean limitsSorts) {
     Path path = decide(request);
     List<Op> ops = path.ops();

@@ -22,16 +22,16 @@ import java.time.Duration;
 import java.util.function.Function;
 
 /**
- * Rebuilds the response for a duplicate command. Responses are not stored, because the command is
- * available and so is the history, unless it was compacted. If the response contains keys, the
- * command is replayed on the state that preceded it and its changes are discarded. Apply thread
- * only; all earlier changes must be committed.
+ * Rebuilds the response for a duplicate command. Responses are not stored, because a response
+ * follows from the command and the history, unless the history was compacted. If the response
+ * contains keys, the command is replayed on the state before the original, and the replay's changes
+ * are discarded. Apply thread only; all earlier changes must be committed.
  */
 record ResponseReplayer(MemberId self, MvccStore store) {
 
   /** The outcome of {@code copy}, whose original had the outcome {@code then}. */
   Outcome replay(LogEntry copy, RememberedOutcome then) {
-    // The missing key is not remembered, so only a replay can name it.
+    // The missing key is not remembered, so only a replay can name the key.
     if (copy.awaited() && (then.kind().isDone() || then.kind() == Kind.KEY_NOT_FOUND)) {
       return respond(copy.command(), then);
     }
@@ -74,7 +74,7 @@ record ResponseReplayer(MemberId self, MvccStore store) {
     };
   }
 
-  /** Replays {@code request} on the preceding state, unless that is compacted. */
+  /** Replays {@code request} on the preceding state, unless that state is compacted. */
   private Outcome dryRun(Function<RequestApplier, Result> request, RememberedOutcome then) {
     long before = then.kind() == Kind.CHANGED ? then.revision() - 1 : then.revision();
     try (DryRun past = store.dryRun(before)) {

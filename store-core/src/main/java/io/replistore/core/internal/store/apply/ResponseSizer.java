@@ -16,13 +16,13 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures the memory that a transaction needs for its response before it changes anything: the
- * entries that it reads or deletes and must return, and the values that its puts keep. Every member
- * does this, whether or not it builds the response.
+ * Measures the memory that a transaction needs for its response before the first change: the
+ * entries that the transaction reads or deletes and must return, and the values that its puts keep.
+ * Every member measures, even a member that builds no response.
  *
  * <p>When the transaction reads its own writes, a put counts in place of the stored entry, even if
- * a filter or limit would exclude it. A deleted key does not count and does not use up the limit,
- * since a larger entry may follow it. The sum is therefore never too small.
+ * a filter or limit would exclude the put. A deleted key does not count and does not use up the
+ * limit, since a larger entry may follow the deleted key. The sum is therefore never too small.
  */
 final class ResponseSizer {
   private final MvccWriter writer;
@@ -43,9 +43,9 @@ final class ResponseSizer {
   /**
    * Checks that the response to {@code ops}, given in execution order, is at most {@code bytesMax}.
    *
-   * @param limitsSorts false if a release before 0.5.0 may apply the same entry; those count all
-   *     matches of a sorted read
-   * @throws io.replistore.api.error.ResponseTooLargeException if it is larger
+   * @param limitsSorts false if a release before 0.5.0 may apply the same entry; those releases
+   *     count all matches of a sorted read
+   * @throws io.replistore.api.error.ResponseTooLargeException if the response is larger
    */
   static void check(MvccWriter writer, List<Op> ops, long bytesMax, boolean limitsSorts) {
     if (isAtMostOneEntry(ops)) {
@@ -69,7 +69,7 @@ final class ResponseSizer {
     return true;
   }
 
-  /** Whether the response to {@code op} may contain an entry, or executing it reads a value. */
+  /** Whether the response to {@code op} may contain an entry, or the operation reads a value. */
   private static boolean isReturned(Op op) {
     if (op instanceof Op.Put put) {
       return put.options().previous() || put.value() == null;

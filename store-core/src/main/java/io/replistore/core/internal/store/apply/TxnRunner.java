@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Executes a transaction in three steps, as etcd does: evaluate all compares, including nested
- * ones, against the initial state; validate every operation on the chosen path against that same
- * state; then run the operations in order, each seeing the earlier ones. A transaction is therefore
- * rejected before it changes anything. This class runs read-only transactions.
+ * compares, against the initial state; validate every operation on the chosen path against that
+ * same state; then run the operations in order, each seeing the earlier operations. A transaction
+ * is therefore rejected before its first change. This class runs read-only transactions.
  */
 public class TxnRunner {
   private final KeyReader reader;
@@ -65,8 +65,8 @@ public class TxnRunner {
   /**
    * Executes {@code request}.
    *
-   * @throws io.replistore.api.error.RequestException if it is rejected, in which case nothing
-   *     changed
+   * @throws io.replistore.api.error.RequestException if the transaction is rejected, in which case
+   *     nothing changed
    */
   public final TxnResult run(TxnRequest request) {
     Path path = decide(request);

@@ -20,7 +20,7 @@ public final class WriteCost {
     this.storedValueBytes = storedValueBytes;
   }
 
-  /** The cost of {@code command}; 0 if the quota never rejects it. */
+  /** The cost of {@code command}; 0 if the quota never rejects the command. */
   public long of(Command command) {
     return switch (command.kind()) {
       case CONDITIONAL -> of(command.unconditional());

@@ -46,7 +46,7 @@ public final class HistoryCodec {
     return new byte[] {PART};
   }
 
-  /** A key above all versions of {@code key} and below those of every higher key. */
+  /** A key above all versions of {@code key} and below the versions of every higher key. */
   public static byte[] after(Bytes key) {
     byte[] encoded = escaped(key, 2);
     encoded[encoded.length - 1] = TERMINATOR + 1;

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param sub its sub revision
  * @param version the number of puts since the creation
  * @param lease the lease, or zero
- * @param valueLength the length of the value, wherever it is stored
- * @param value the value if it is inline; null if it is only in the record of ({@code mod}, {@code
+ * @param valueLength the length of the value, whether or not the value is inline
+ * @param value the inline value; null if the value is only in the record of ({@code mod}, {@code
  *     sub})
  */
 public record IndexEntry(
@@ -29,7 +29,7 @@ public record IndexEntry(
 
   /**
    * An entry for {@code version} with the value inline. The sub revision only locates the value in
-   * the storage, so it is not needed.
+   * the storage, so this entry needs none.
    */
   public static IndexEntry of(KeyValue version) {
     return new IndexEntry(

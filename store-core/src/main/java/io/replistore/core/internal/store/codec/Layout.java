@@ -5,7 +5,7 @@ import io.replistore.api.error.UnsupportedFormatException;
 
 /** Validation shared by the decoders of all on-disk layouts. */
 final class Layout {
-  /** The version of every value layout of this release; it is the first byte of each value. */
+  /** The version of every value layout of this release, stored as the first byte of each value. */
   static final byte VERSION = 1;
 
   private Layout() {}

@@ -36,9 +36,10 @@ public final class LeaseCodec {
    * @param ttlMillis the granted TTL
    * @param remainingMillis the remaining TTL at the last checkpoint before format 5; zero means the
    *     full TTL
-   * @param grantedIndex the index of the log entry that granted it
-   * @param isOfKey whether a put has granted it for its only key, so that it ends with that key
-   * @param deadlineNanos when it expires on the replicated clock; zero if it is tracked
+   * @param grantedIndex the index of the log entry that granted the lease
+   * @param isOfKey whether a put has granted the lease for a single key, so that the lease ends
+   *     with that key
+   * @param deadlineNanos when the lease expires on the replicated clock; zero for a tracked lease
    */
   public record Entry(
       long ttlMillis,

@@ -22,7 +22,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The member table, stored as one value so that it changes atomically.
+ * The member table, stored as one value so that each change is atomic.
  *
  * <pre>
  * "members" -> version(1)
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  *              from version 2 on: founding(8)
  *              from version 3 on: for each member: incarnation(4) returning(1)
  *              count(4) of replaced, each: name incarnation(4)
- *              autopilot paused(1); if so: name of the member that paused it
+ *              autopilot paused(1); if so: name of the member that paused the autopilot
  * name, address: length(2) UTF-8
  * </pre>
  *

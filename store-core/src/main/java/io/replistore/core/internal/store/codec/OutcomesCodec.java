@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The remembered outcomes: one record for each commit, by the index of the last outcome in it.
+ * The remembered outcomes: one record for each commit, by the index of the record's last outcome.
  *
  * <pre>
  * 'O' index(8) -> version(1) forgotten(8), then for each outcome

@@ -15,9 +15,9 @@ import java.util.Arrays;
  * tombstone: version(1) 'D' superseded(8) keyLength(4) key
  * </pre>
  *
- * <p>{@code superseded} is {@link StoreSize#supersededBytes()} as it was before the revision of the
- * change. Since format 5, a put on a lease has that lease's TTL, so that a restore of this version
- * can grant the lease again after it has ended.
+ * <p>{@code superseded} is {@link StoreSize#supersededBytes()} as of just before the revision of
+ * the change. Since format 5, a put on a lease has that lease's TTL, so that a restore of this
+ * version can grant the lease again after the lease has ended.
  */
 public final class RecordCodec {
   private static final byte PUT = 'P';
@@ -31,13 +31,13 @@ public final class RecordCodec {
   /**
    * One change of one key.
    *
-   * @param tombstone whether it deleted the key; the rest is then zero or empty
+   * @param tombstone whether the change deleted the key; the rest is then zero or empty
    * @param key which key
    * @param create the main revision that created the key
    * @param version the number of puts since
    * @param lease the lease that the key was put on, or zero
    * @param value what was put
-   * @param ttlMillis the TTL of the lease; zero if there is none, or it was not recorded
+   * @param ttlMillis the TTL of the lease; zero if there is none, or the TTL was not recorded
    */
   public record Entry(
       boolean tombstone,

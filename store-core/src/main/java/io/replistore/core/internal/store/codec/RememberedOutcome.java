@@ -3,14 +3,14 @@ package io.replistore.core.internal.store.codec;
 import io.replistore.api.error.CorruptionException;
 
 /**
- * The outcome of a command without its response. If the response is needed again, it is recomputed
- * from the command and the history.
+ * The outcome of a command without its response. If the response is needed again, the state machine
+ * recomputes it from the command and the history.
  *
  * @param id identifies the command
- * @param index the log index at which it was applied
+ * @param index the log index at which the command was applied
  * @param term the term of that entry
- * @param revision the store's revision after it
- * @param kind whether it was applied, or why it was rejected
+ * @param revision the store's revision after the command
+ * @param kind whether the command was applied, or the reason for its rejection
  * @param first the first detail of a rejection; otherwise 0
  * @param second the second detail of a rejection; otherwise 0
  */
@@ -42,7 +42,7 @@ public record RememberedOutcome(
   }
 
   public enum Kind {
-    /** Applied; it created {@link RememberedOutcome#revision()}. */
+    /** Applied; the command created {@link RememberedOutcome#revision()}. */
     CHANGED(1, false),
     /** Applied without creating a revision. */
     UNCHANGED(2, false),

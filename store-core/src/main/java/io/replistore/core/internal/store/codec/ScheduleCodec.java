@@ -3,7 +3,7 @@ package io.replistore.core.internal.store.codec;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The replicated clock and the deadlines on it, in the table of leases. Since format 5.
+ * The replicated clock and its deadlines, in the table of leases. Since format 5.
  *
  * <pre>
  * clock:    'L' 0(8)                            -> version(1) nanos(8) leases(8) head(24)
@@ -11,11 +11,11 @@ import java.util.concurrent.TimeUnit;
  * undo:     'U' revision(8) id(8)               -> the lease
  * </pre>
  *
- * <p>The clock looks like a lease of a later version to older releases. They therefore reject a
- * snapshot that has it, instead of ignoring its scheduled leases.
+ * <p>The clock looks like a lease of a later version to older releases. Those releases therefore
+ * reject a snapshot that has the clock, instead of ignoring the snapshot's scheduled leases.
  *
- * <p>An undo record exists only while a batch is written in parts. It has a lease that one of the
- * parts has removed.
+ * <p>An undo record exists only while a batch is written in parts. The record holds a lease that
+ * one of the parts has removed.
  */
 public final class ScheduleCodec {
   private static final byte DEADLINES = 'D';
@@ -44,8 +44,8 @@ public final class ScheduleCodec {
    *
    * @param nanos the time that leaders have counted
    * @param leases the number of scheduled leases
-   * @param head no deadline lies before it. Reads start here, behind RocksDB's tombstones of the
-   *     expired leases
+   * @param head no deadline lies before this position. Reads start here, behind RocksDB's
+   *     tombstones of the expired leases
    */
   public record Clock(long nanos, long leases, Due head) {
     public static final Clock ZERO = new Clock(0, 0, Due.at(0));
@@ -60,7 +60,7 @@ public final class ScheduleCodec {
       return new Clock(nanos, leases - 1, head);
     }
 
-    /** The clock at {@code time}, unless it is later already. */
+    /** The clock at {@code time}, or unchanged if already later. */
     public Clock advancedTo(long time) {
       return time > nanos ? new Clock(time, leases, head) : this;
     }

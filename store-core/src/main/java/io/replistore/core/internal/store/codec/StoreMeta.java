@@ -8,8 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The metadata of a store. It is stored as one value, which is written in the same batch as the
- * data.
+ * The metadata of a store: one value, which is written in the same batch as the data.
  *
  * <pre>
  * "state" -> version(1) appliedIndex(8) appliedTerm(8) revision(8) compact(8) compacted(8)
@@ -26,7 +25,7 @@ import java.util.Optional;
  * @param alarmQuotaBytes the quota that was exceeded, while the {@code NO_SPACE} alarm is raised;
  *     otherwise 0
  * @param jump how the revision of a restored state jumps before the first command. Stored as the
- *     version, so that releases that would jump differently, or not at all, reject it
+ *     version, so that releases that would jump differently, or not at all, reject the state
  */
 public record StoreMeta(
     long appliedIndex,
@@ -136,7 +135,7 @@ public record StoreMeta(
 
   /**
    * A copy for the state after log entry {@code index} of a store that continues at revision {@code
-   * later}, with everything before it compacted.
+   * later}, with everything before that revision compacted.
    */
   public StoreMeta continuingAt(long later, long index, long term) {
     StoreSize present = size.withCompacted(size.supersededBytes());

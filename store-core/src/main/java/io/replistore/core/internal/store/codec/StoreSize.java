@@ -4,12 +4,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The amount of data in a store. Each version counts with its key, its value and a fixed overhead.
- * All members get the same result, because it depends neither on the size of files nor on how many
- * old versions were already removed.
+ * All members get the same result, because the size depends neither on the size of files nor on how
+ * many old versions were already removed.
  *
  * <p>When the store is compacted, the size must become smaller by all versions that can no longer
  * be read. To know their size without searching for them, the store adds up all bytes that were
- * ever superseded, and each record contains this sum as it was before its revision. An example,
+ * ever superseded, and each record contains this sum as of just before its revision. An example,
  * where a version of "a" counts 300 bytes and its tombstone 257:
  *
  * <pre>
@@ -32,7 +32,7 @@ public record StoreSize(long latestBytes, long supersededBytes, long compactedBy
   private static final long VERSION_OVERHEAD_BYTES = 256;
   private static final long LOW_WATER_PERCENT = 90;
 
-  /** What a version counts. A tombstone is one without a value. */
+  /** What a version counts. A tombstone is a version without a value. */
   public static long ofVersion(int keyBytes, int valueBytes) {
     return VERSION_OVERHEAD_BYTES + keyBytes + valueBytes;
   }

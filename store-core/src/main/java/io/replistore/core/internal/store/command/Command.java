@@ -9,16 +9,16 @@ import io.replistore.core.internal.store.members.MemberChange;
 import java.util.List;
 
 /**
- * A write as it is stored in the log. It has been validated as far as possible without the state,
- * and it carries every input that is not a function of the state: the proposer chooses IDs, times
- * and the state-dependent limits, so members with different configurations compute the same result.
- * Constructors reject any value that could not be decoded from the log, because such an entry would
- * stop every member at every start.
+ * A write as it is stored in the log. A command has been validated as far as possible without the
+ * state, and carries every input that is not a function of the state: the proposer chooses IDs,
+ * times and the state-dependent limits, so members with different configurations compute the same
+ * result. Constructors reject any value that could not be decoded from the log, because such an
+ * entry would stop every member at every start.
  */
 public sealed interface Command {
   /**
    * One constant for each record, because Java 17 cannot switch over types. Decide about a command
-   * in a switch <em>expression</em> without {@code default}, which stops compiling when one is
+   * in a switch <em>expression</em> without {@code default}, which stops compiling when a kind is
    * added.
    */
   enum Kind {
@@ -37,8 +37,8 @@ public sealed interface Command {
     SETTLE_MEMBER_CHANGE;
 
     /**
-     * Whether any member may propose and retry it. Only the leader proposes the other kinds, once:
-     * their duplicate stops a leader of 0.5.0 or earlier.
+     * Whether any member may propose and retry a command of this kind. Only the leader proposes a
+     * command of another kind, and only once: its duplicate stops a leader of 0.5.0 or earlier.
      */
     public boolean isClientWrite() {
       return switch (this) {
@@ -57,8 +57,9 @@ public sealed interface Command {
   Kind kind();
 
   /**
-   * A command without effect. The log has no code for one. An empty transaction is a {@linkplain
-   * Kind#isClientWrite client's write}, so it may be retried on a leader of any release.
+   * A command without effect. The log has no code for such a command. An empty transaction is a
+   * {@linkplain Kind#isClientWrite client's write}, so the no-op may be retried on a leader of any
+   * release.
    */
   static Command noOp() {
     return new Txn(TxnRequest.when(), Integer.MAX_VALUE, 0);
@@ -173,8 +174,8 @@ public sealed interface Command {
    * @param id not {@link LeaseId#NONE}
    * @param ttlMillis positive
    * @param quotaBytes the quota to enforce; 0 for none
-   * @param isOfSession whether it will be renewed, so that the leader tracks it from the start.
-   *     Since format 5
+   * @param isOfSession whether the lease will be renewed, so that the leader tracks the lease from
+   *     the start. Since format 5
    */
   record LeaseGrant(LeaseId id, long ttlMillis, long quotaBytes, boolean isOfSession)
       implements Command {
@@ -219,12 +220,12 @@ public sealed interface Command {
 
   /**
    * Identifies one grant of a lease. An ID can be granted again after its lease has ended, and a
-   * command for the earlier lease must not affect the later one.
+   * command for the earlier lease must not affect the later lease.
    *
    * @param id not {@link LeaseId#NONE}
-   * @param grantedIndex the index of the log entry that granted it. If that entry granted the ID
-   *     several times, this denotes the last grant: the others ended within the entry and were
-   *     never reported to a listener
+   * @param grantedIndex the index of the log entry that granted the lease. If that entry granted
+   *     the ID several times, this record denotes the last grant: the earlier leases ended within
+   *     the entry and were never reported to a listener
    */
   record GrantedLease(LeaseId id, long grantedIndex) {
     public GrantedLease {
@@ -236,7 +237,7 @@ public sealed interface Command {
   /**
    * Expires leases whose TTL has elapsed. Leases that no longer exist are skipped.
    *
-   * @param leases each gets its own revision if it has keys
+   * @param leases each lease gets its own revision if it has keys
    */
   record LeaseExpire(List<GrantedLease> leases) implements Command {
     public LeaseExpire {
@@ -251,8 +252,9 @@ public sealed interface Command {
 
   /**
    * Records the remaining TTL of leases, so that a new leader does not reset them to their full
-   * TTL. Since format 5 it schedules them on the replicated clock, and with the full TTL it returns
-   * them to the leader. Leases that no longer exist are skipped.
+   * TTL. Since format 5, a checkpoint schedules the leases on the replicated clock, and a
+   * checkpoint with the full TTL returns them to the leader. Leases that no longer exist are
+   * skipped.
    *
    * @param entries the leases and their remaining TTLs
    */
@@ -280,12 +282,13 @@ public sealed interface Command {
   }
 
   /**
-   * Renews leases that are scheduled on the replicated clock, and expires those among them that are
-   * due. Other leases are skipped. Since format 5.
+   * Renews leases that are scheduled on the replicated clock, and expires the listed leases that
+   * are due. Other leases are skipped. Since format 5.
    *
    * @param ids the leases
    * @param dueNanos the latest deadline that is due
-   * @param mayTrack whether the leader has the memory to track them, which spares further writes
+   * @param mayTrack whether the leader has the memory to track the leases, which spares further
+   *     writes
    */
   record LeaseRenew(List<LeaseId> ids, long dueNanos, boolean mayTrack) implements Command {
     public LeaseRenew {
@@ -304,7 +307,7 @@ public sealed interface Command {
    * Since format 5.
    *
    * @param dueNanos the latest deadline that is due
-   * @param leasesMax how many leases it expires at most; positive
+   * @param leasesMax how many leases the tick expires at most; positive
    * @param lookaheadMillis how far to search for the next deadline; positive
    */
   record LeaseTick(long dueNanos, int leasesMax, long lookaheadMillis) implements Command {
@@ -319,7 +322,7 @@ public sealed interface Command {
   }
 
   /**
-   * Begins a membership change, or completes it if it needs no further step.
+   * Begins a membership change. A change that needs no further step is completed at once.
    *
    * @param number the random number of the change
    * @param change what to change
@@ -335,7 +338,7 @@ public sealed interface Command {
    * Settles the pending membership change. Ignored if a different change is pending.
    *
    * @param number the number of the change
-   * @param done true if it was completed, false if it is rolled back
+   * @param done true if the change was completed, false if the change is rolled back
    */
   record SettleMemberChange(long number, boolean done) implements Command {
     @Override

@@ -6,7 +6,7 @@ package io.replistore.core.internal.store.command;
  * @param session a random number chosen by the proposer
  * @param sequence the command's number within the session; not negative
  * @param afterIndex an index that was committed before the first copy was proposed, so every copy
- *     comes after it; not negative
+ *     comes after that index; not negative
  */
 public record RequestId(long session, long sequence, long afterIndex) {
   public RequestId {

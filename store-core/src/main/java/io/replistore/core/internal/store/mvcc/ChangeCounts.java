@@ -30,7 +30,7 @@ public final class ChangeCounts {
     return puts.sum();
   }
 
-  /** The number of key and range deletes, including those that matched no keys. */
+  /** The number of key and range deletes, including deletes that matched no keys. */
   public long deletes() {
     return deletes.sum();
   }

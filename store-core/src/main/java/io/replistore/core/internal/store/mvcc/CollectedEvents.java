@@ -32,7 +32,7 @@ final class CollectedEvents {
   CollectedEvents(CommitListener listener, long baseRevision) {
     this.listener = listener;
     // Read once, so that a watcher that registers in the middle of a revision does not get only
-    // part of it.
+    // part of the revision.
     this.isWanted = listener.wantsEvents();
     this.wantsPrevious = listener.wantsPrevious();
     this.bytesMax = isWanted ? listener.eventBytesMax() : 0;

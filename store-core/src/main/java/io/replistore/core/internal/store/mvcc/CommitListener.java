@@ -9,7 +9,10 @@ import java.util.List;
  * threads. Implementations must return quickly and must not block.
  */
 public interface CommitListener {
-  /** Whether it needs the events; otherwise they are not collected. Called once for each batch. */
+  /**
+   * Whether the listener needs the events; otherwise they are not collected. Called once for each
+   * batch.
+   */
   boolean wantsEvents();
 
   /**
@@ -33,13 +36,15 @@ public interface CommitListener {
 
   /**
    * Like {@link #onCommit}, for a commit whose changes since the last call exceed the heap budget.
-   * They can be read from the history.
+   * The changes can be read from the history.
    */
   default void onLargeCommit(long revision) {
     onCommit(revision, List.of());
   }
 
-  /** The store has moved to {@code revision} without a change, and compacted all earlier ones. */
+  /**
+   * The store has moved to {@code revision} without a change, and compacted all earlier revisions.
+   */
   default void onJump(long revision) {
     onReset(revision);
   }
@@ -49,7 +54,7 @@ public interface CommitListener {
 
   /**
    * The storage is unreadable or corrupt, so no further read can be trusted. Called on the thread
-   * that detected it, which holds no lock or view.
+   * that detected the failure, which holds no lock or view.
    */
   default void onFailure(StoreException cause) {}
 }

@@ -27,8 +27,8 @@ import org.slf4j.LoggerFactory;
  * Physically removes the versions that a compaction made unreadable, in the background and in
  * bounded batches.
  *
- * <p>It scans the changes since the last compaction, not the keys. For a compaction at revision 9
- * after one at 4:
+ * <p>The compactor scans the changes since the last compaction, not the keys. For a compaction at
+ * revision 9 after a compaction at 4:
  *
  * <pre>
  * 4 put a      kept by the last compaction
@@ -38,9 +38,9 @@ import org.slf4j.LoggerFactory;
  * 9 delete b   so 7 goes; 9 stays, because a watch may begin at the compact revision
  * </pre>
  *
- * <p>It can be interrupted at any point and resumes after the last completed part. This is safe
- * because versions that depend on each other are removed in the same batch, so a second run finds
- * everything that the first one left.
+ * <p>A run can be interrupted at any point, and the next run resumes after the last completed part.
+ * This is safe because versions that depend on each other are removed in the same batch, so a
+ * second run finds everything that the first run left.
  */
 public final class Compactor {
   private static final Logger log = LoggerFactory.getLogger(Compactor.class);
@@ -51,7 +51,7 @@ public final class Compactor {
 
   /**
    * After this many batches, progress is recorded and a new view is taken, because disk space
-   * cannot be reclaimed while a view still references it.
+   * cannot be reclaimed while a view still references the removed versions.
    */
   private static final int PART_BATCHES = 100;
 
@@ -68,7 +68,7 @@ public final class Compactor {
   @GuardedBy("lock")
   private boolean running;
 
-  /** Whether it is paused or has ended. */
+  /** Whether the compactor is paused or has ended. */
   private volatile boolean stopped;
 
   private volatile boolean ended;
@@ -127,7 +127,10 @@ public final class Compactor {
     return waiter.done();
   }
 
-  /** Stops the present run after its current batch, waits for that, and prevents further runs. */
+  /**
+   * Stops the present run after its current batch, waits until the run has stopped, and prevents
+   * further runs.
+   */
   public void pause() {
     stopped = true;
     lock.lock();
@@ -237,7 +240,7 @@ public final class Compactor {
 
   /**
    * Removes the change if it is an obsolete tombstone, and adds the index position of the version
-   * that it replaced to {@code replaced}.
+   * that the change replaced to {@code replaced}.
    */
   private static void visitChange(
       StorageBatch batch, byte[] revisionKey, byte[] record, List<byte[]> replaced, long target) {

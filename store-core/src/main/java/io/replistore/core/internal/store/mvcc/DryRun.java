@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A writer that starts with the state at a past revision and whose changes are never committed.
- * Repeating a request with it gives the original response.
+ * Repeating a request on this writer gives the original response.
  */
 public final class DryRun extends MvccWriter {
   private final ReadView view;
@@ -21,7 +21,7 @@ public final class DryRun extends MvccWriter {
     this.at = at;
   }
 
-  /** The lease that the next put got when it was executed. */
+  /** The lease that the next put got in the original execution. */
   public LeaseId leaseOfNextPut() {
     byte[] record = snapshot().get(Table.REVISIONS, keyOfNextChange());
     // A caller that reuses its write ID for another request must not stop the member.

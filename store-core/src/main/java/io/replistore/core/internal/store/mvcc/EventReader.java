@@ -23,8 +23,8 @@ public final class EventReader {
   private static final int RECORDS_MAX = 10_000;
 
   /**
-   * After scanning this many records, check whether the range has fewer versions than that. Those
-   * can be found in the index without reading the changes to all other keys.
+   * After scanning this many records, check whether the range has fewer versions than this limit.
+   * So few versions can be found in the index without reading the changes to all other keys.
    */
   private static final int VERSIONS_MAX = 1_000;
 
@@ -38,8 +38,8 @@ public final class EventReader {
   private static final long PASSED_BYTES_MAX = 16 * BYTES_MAX;
 
   /**
-   * The events of one revision are held on the heap up to this size. Those of a larger revision are
-   * read lazily.
+   * The events of one revision are held on the heap up to this size. The events of a larger
+   * revision are read lazily.
    */
   static final long REVISION_BYTES_MAX = 8 << 20;
 
@@ -55,7 +55,7 @@ public final class EventReader {
   /**
    * A part of the history.
    *
-   * @param events the changes in it, in order
+   * @param events the changes in this page, in order
    * @param next the revision where the next page begins
    */
   public record Page(List<Event> events, long next) {}
@@ -153,7 +153,9 @@ public final class EventReader {
   /** The versions of some keys, from a start revision up to but excluding {@code next}. */
   private record Versions(List<IndexEntry> oldestFirst, long next) {}
 
-  /** All versions in {@code range} from revision {@code from} on; null if it has too many. */
+  /**
+   * All versions in {@code range} from revision {@code from} on; null if the range has too many.
+   */
   private static @Nullable Versions fewVersions(ReadView view, KeyRange range, long from) {
     List<IndexEntry> versions = new ArrayList<>();
     byte[] start = HistoryCodec.start(range.start());
@@ -183,9 +185,9 @@ public final class EventReader {
 
   /**
    * Finds at most {@code max} versions of {@code key}. The index is sorted newest first, but the
-   * oldest are needed, so this scans a window of revisions that doubles in size until it has enough
-   * versions or a window has too many. The first window cannot have too many, because a revision
-   * changes a key at most once.
+   * oldest are needed, so this method scans a window of revisions that doubles in size until enough
+   * versions are found or a window has too many. The first window cannot have too many, because a
+   * revision changes a key at most once.
    */
   private static Versions versions(ReadView view, Bytes key, long from, int max) {
     List<IndexEntry> versions = new ArrayList<>();

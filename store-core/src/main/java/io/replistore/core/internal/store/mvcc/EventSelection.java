@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param range the keys
  * @param puts whether to include puts
  * @param deletes whether to include deletes
- * @param previous whether events carry the previous entry, or the reason it is missing
+ * @param previous whether events carry the previous entry, or the reason why that entry is missing
  */
 public record EventSelection(KeyRange range, boolean puts, boolean deletes, boolean previous) {
   boolean includes(byte[] record) {

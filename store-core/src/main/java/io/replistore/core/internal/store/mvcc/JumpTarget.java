@@ -6,16 +6,16 @@ import io.replistore.core.internal.store.codec.StoreMeta.Jump;
  * Chooses the revision at which a restored or recovered cluster continues.
  *
  * <p>It is unknown how far the old cluster advanced beyond the surviving state, or whether that
- * state was restored before. Only the clock outlives a cluster, so the new one starts its Raft
+ * state was restored before. Only the clock outlives a cluster, so the new cluster starts its Raft
  * terms at the Unix time in seconds, and derives its revision from its first term, on one of two
  * scales:
  *
  * <ul>
- *   <li>{@link Jump#SHORT}: 2⁴⁴ plus 100,000 per second since 2025. That stays below 10¹⁴ until
- *       2051; Lua's JSON library rounds larger numbers. A slower scale would last longer, but a
- *       busy cluster could overtake it.
+ *   <li>{@link Jump#SHORT}: 2⁴⁴ plus 100,000 per second since 2025. This scale stays below 10¹⁴
+ *       until 2051; Lua's JSON library rounds larger numbers. A slower scale would last longer, but
+ *       a busy cluster could overtake that scale.
  *   <li>{@link Jump#LONG}: one million per second since 1970, which has 16 digits. Release 0.3.0
- *       always uses it, so data that has reached this scale must stay on it.
+ *       always uses this scale, so data that has reached it must not return to the short scale.
  * </ul>
  *
  * <p>Members compute the target independently, so neither formula may ever change.
@@ -58,7 +58,7 @@ public final class JumpTarget {
 
   /**
    * The revision until the first term is known: too far above {@code last} for a client to resume
-   * from by chance, but below the clock's.
+   * from by chance, but below the revision that the clock will yield.
    */
   public static long provisional(long last) {
     return scaleFor(last) == Jump.LONG

@@ -19,7 +19,7 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The leases and the replicated clock as the apply thread sees them: the stored ones, and the
+ * The leases and the replicated clock as the apply thread sees them: the stored leases, and the
  * changes of the current batch. Only those changes are on the heap. Other threads may read the
  * counts, and find a lease with {@link StoredLeases}.
  */
@@ -30,7 +30,7 @@ public final class LeaseTable {
   /** Spares most reads of a session's lease, whose keys come and go. */
   private static final int RECENT_COUNT = 256;
 
-  /** How far to search for free IDs: those of about 65,000 revisions. */
+  /** How far to search for free IDs: the IDs of about 65,000 revisions. */
   private static final long FREE_SPAN_MASK = (1L << 32) - 1;
 
   private Map<LeaseId, Change> changes = new LinkedHashMap<>();
@@ -48,7 +48,9 @@ public final class LeaseTable {
   private long unlistedScheduled;
   private boolean hasUnlisted;
 
-  /** A lease as it is stored and as it will be; null where it does not exist. */
+  /**
+   * The stored form of a lease, and its form after the commit; null where the lease does not exist.
+   */
   private record Change(LeaseCodec.@Nullable Entry stored, LeaseCodec.@Nullable Entry next) {}
 
   private record Read(long id, LeaseCodec.@Nullable Entry stored) {}
@@ -79,7 +81,10 @@ public final class LeaseTable {
     return Objects.requireNonNullElse(clock, Clock.ZERO);
   }
 
-  /** Moves the clock to {@code nanos} unless it is later, and returns its time. */
+  /**
+   * Moves the clock to {@code nanos} unless the clock is already later, and returns the clock's
+   * time.
+   */
   public long advanceTo(long nanos) {
     Clock advanced = clock().advancedTo(nanos);
     clock = advanced;
@@ -96,7 +101,9 @@ public final class LeaseTable {
     return tracked.get();
   }
 
-  /** Whether the end of a tracked lease may be readable, although the leader still tracks it. */
+  /**
+   * Whether the end of a tracked lease may be readable, although the leader still tracks the lease.
+   */
   public boolean hasUnreportedEnds() {
     return hasUnreportedEnds;
   }
@@ -179,8 +186,8 @@ public final class LeaseTable {
   }
 
   /**
-   * Removes a lease with little or no heap, for very large deletes. It is still found until the
-   * commit. The request must end with {@link #endUnlisted}.
+   * Removes a lease with little or no heap, for very large deletes. The lease is still found until
+   * the commit. The request must end with {@link #endUnlisted}.
    *
    * @return false if the lease must be removed by {@link #remove} instead
    */
@@ -199,7 +206,10 @@ public final class LeaseTable {
     return true;
   }
 
-  /** Counts the unlisted leases as removed, and returns the tracked ones. A commit must follow. */
+  /**
+   * Counts the unlisted leases as removed, and returns the IDs of the tracked leases among them. A
+   * commit must follow.
+   */
   public long[] endUnlisted(MvccWriter writer) {
     for (; unlistedScheduled > 0; unlistedScheduled--) {
       subtract(writer, true);

@@ -27,9 +27,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A multi-version key-value store on top of an ordered storage.
  *
- * <p>One thread changes it, through {@link #newWriter()}. Any number of threads read it, each in
- * the state that was the newest when it began. Readers and the writer do not wait for each other,
- * and neither waits while old versions are removed.
+ * <p>One thread changes the store, through {@link #newWriter()}. Any number of threads read the
+ * store, each in the state that was the newest when its read began. Readers and the writer do not
+ * wait for each other, and neither waits while old versions are removed.
  */
 public final class MvccStore implements AutoCloseable {
   private static final byte[] META_KEY = StoreMeta.key();
@@ -50,16 +50,16 @@ public final class MvccStore implements AutoCloseable {
   private final ChangeCounts counts = new ChangeCounts();
   private final long partBytesMax;
 
-  /** Held by the apply thread or the compactor while it writes to the storage. */
+  /** Held by the apply thread or the compactor while writing to the storage. */
   private final ReentrantLock commitLock = new ReentrantLock();
 
   private final PublishedView published;
 
   /**
-   * Opens the store on {@code storage}, and takes over closing it.
+   * Opens the store on {@code storage}, and takes over closing the storage.
    *
    * @param cacheBytesMax the heap size of the single-key read cache; the range cache has the same
-   *     size, but at least 1 MiB, and the write cache half of it
+   *     size, but at least 1 MiB, and the write cache half that size
    */
   public MvccStore(OrderedStorage storage, CommitListener listener, long cacheBytesMax) {
     this(
@@ -109,9 +109,10 @@ public final class MvccStore implements AutoCloseable {
   }
 
   /**
-   * The newest published state. The caller must close it promptly, because it pins the disk space
-   * of removed versions. A thread that holds a view must not acquire a second one: a store that is
-   * closing or installing a snapshot waits for the first and blocks new readers meanwhile.
+   * The newest published state. The caller must close the view promptly, because a view pins the
+   * disk space of removed versions. A thread that holds a view must not acquire a second view: a
+   * store that is closing or installing a snapshot waits for the first view and blocks new readers
+   * meanwhile.
    *
    * @throws StoreClosedException if the store is closed
    */
@@ -150,7 +151,10 @@ public final class MvccStore implements AutoCloseable {
     }
   }
 
-  /** Reports {@code cause} to the listener if it means that the storage is no longer reliable. */
+  /**
+   * Reports {@code cause} to the listener if the exception means that the storage is no longer
+   * reliable.
+   */
   public void onFailure(RuntimeException cause) {
     boolean isOfStorage = cause instanceof CorruptionException || cause instanceof StorageException;
     if (isOfStorage && !(cause instanceof MemoryExhaustedException)) {
@@ -159,8 +163,8 @@ public final class MvccStore implements AutoCloseable {
   }
 
   /**
-   * The newest version of {@code key} at the published {@code revision}, if it is cached. Null only
-   * means that it is not cached; the key may exist.
+   * The newest version of {@code key} at the published {@code revision}, from the cache. Null only
+   * means that the key is not cached; the key may exist.
    */
   public @Nullable KeyValue cached(Bytes key, long revision) {
     return readCache.get(key, revision);
@@ -195,7 +199,7 @@ public final class MvccStore implements AutoCloseable {
 
   /**
    * Evicts {@code key} from the single-key caches because its deletion at {@code revision} is about
-   * to be published. Until then, readers cannot add it again.
+   * to be published. Until then, readers cannot cache the key again.
    */
   void forget(Bytes key, long revision) {
     readCache.remove(key, revision);
@@ -215,7 +219,7 @@ public final class MvccStore implements AutoCloseable {
 
   /**
    * A writer that starts with the state at {@code revision}, and whose changes are never committed.
-   * The caller closes it.
+   * The caller closes the writer.
    *
    * @throws io.replistore.api.error.CompactedException if that revision is compacted
    * @throws io.replistore.api.error.FutureRevisionException if that revision does not exist yet
@@ -343,8 +347,8 @@ public final class MvccStore implements AutoCloseable {
   }
 
   /**
-   * Stores the ages of revisions beside the data. They are not part of the replicated state: each
-   * member writes its own, and backups, hashes and older releases ignore them.
+   * Stores the ages of revisions beside the data. The ages are not part of the replicated state:
+   * each member writes its own, and backups, hashes and older releases ignore them.
    */
   public void putRevisionAges(byte[] ages) {
     locked(() -> putMeta(AGES_KEY, ages));
@@ -368,7 +372,7 @@ public final class MvccStore implements AutoCloseable {
     storage.reclaim(table);
   }
 
-  /** Makes all commits so far durable. Blocks until they are. */
+  /** Makes all commits so far durable. Blocks until the flush has ended. */
   public void flush() {
     storage.flush();
   }

@@ -52,7 +52,7 @@ public class MvccWriter extends KeyReader implements AutoCloseable {
   private final SizeTracker size;
   private long alarmQuotaBytes;
 
-  /** The number of changes in the current request, which is the sub revision of the next one. */
+  /** The number of changes in the current request, which is the sub revision of the next change. */
   private int sub;
 
   private LongConsumer detached = lease -> {};
@@ -76,7 +76,7 @@ public class MvccWriter extends KeyReader implements AutoCloseable {
     this.events = new CollectedEvents(store.listener(), revision);
   }
 
-  /** The revision of the current request. It advances with the request's first change. */
+  /** The revision of the current request. The revision advances with the request's first change. */
   @Override
   public long revision() {
     return sub == 0 ? revision : revision + 1;
@@ -107,8 +107,8 @@ public class MvccWriter extends KeyReader implements AutoCloseable {
   }
 
   /**
-   * A positive number that identifies the next change. It is spread like a random lease ID, and is
-   * the same on all members.
+   * A positive number that identifies the next change. The number is spread like a random lease ID,
+   * and is the same on all members.
    */
   public long hashOfNextChange() {
     long hash = ((revision + 1) * 0x9E3779B97F4A7C15L + sub) * 0xBF58476D1CE4E5B9L;
@@ -116,7 +116,8 @@ public class MvccWriter extends KeyReader implements AutoCloseable {
   }
 
   /**
-   * A positive number that identifies the next change, and is close to that of the previous one.
+   * A positive number that identifies the next change, and is close to the number of the previous
+   * change.
    */
   public long numberOfNextChange() {
     return (1L << 62) | ((((revision + 1) << 16) + sub) & Long.MAX_VALUE);
@@ -204,7 +205,7 @@ public class MvccWriter extends KeyReader implements AutoCloseable {
     put(key, value, lease, 0, previous);
   }
 
-  /** Puts {@code key}, and records the TTL of its lease in the history unless it is zero. */
+  /** Puts {@code key}, and records a nonzero TTL of its lease in the history. */
   public void put(
       Bytes key, Bytes value, LeaseId lease, long ttlMillis, @Nullable IndexEntry previous) {
     long main = revision + 1;
@@ -235,7 +236,7 @@ public class MvccWriter extends KeyReader implements AutoCloseable {
     return changes.isFull();
   }
 
-  /** Deletes {@code key}; {@code previous} is the result of {@link #latest(Bytes)} for it. */
+  /** Deletes {@code key}; {@code previous} is the result of {@link #latest(Bytes)} for that key. */
   public void delete(Bytes key, IndexEntry previous) {
     counts.onDelete();
     deleteListed(key, previous);
@@ -263,8 +264,8 @@ public class MvccWriter extends KeyReader implements AutoCloseable {
   }
 
   /**
-   * Deletes an untracked key. The commit will not see it, so it must be evicted from the caches
-   * now.
+   * Deletes an untracked key. The commit will not see the key, so the key must be evicted from the
+   * caches now.
    */
   private void deleteForgotten(Bytes key, IndexEntry previous) {
     forget(key);
@@ -352,7 +353,7 @@ public class MvccWriter extends KeyReader implements AutoCloseable {
     batch.deleteLease(id.value(), lease, revision + 1);
   }
 
-  /** Whether the keys of lease {@code id} may differ from those in the committed state. */
+  /** Whether the keys of lease {@code id} may differ from its keys in the committed state. */
   public boolean hasMovedKeys(LeaseId id) {
     return batch.hasMovedKeys(id.value());
   }
@@ -376,7 +377,10 @@ public class MvccWriter extends KeyReader implements AutoCloseable {
     compactRevision = to;
   }
 
-  /** Commits everything, as the state after the log entry {@code index}. It is empty afterwards. */
+  /**
+   * Commits everything, as the state after the log entry {@code index}. The writer is empty
+   * afterwards.
+   */
   public void commit(long index, long term) {
     StoreMeta meta =
         new StoreMeta(

@@ -18,9 +18,10 @@ import java.util.Arrays;
 import java.util.function.Consumer;
 
 /**
- * Rolls back a batch that was written in parts if the process exited before the last part. Its
- * changes are those above the store's revision. The previous versions are still in the history,
- * because no compaction can have reached them. An interrupted rollback can safely be repeated.
+ * Rolls back a batch that was written in parts if the process exited before the last part. The
+ * batch's changes are all changes above the store's revision. The previous versions are still in
+ * the history, because no compaction can have reached them. An interrupted rollback can safely be
+ * repeated.
  */
 final class PartialBatchRollback {
   private static final int BATCH_CHANGES_MAX = 100;
@@ -99,7 +100,7 @@ final class PartialBatchRollback {
     restore(batch, key);
   }
 
-  /** Resets the newest version of {@code key} to the one it had at {@link #revision}. */
+  /** Resets the newest version of {@code key} to its version at {@link #revision}. */
   private void restore(StorageBatch batch, Bytes key) {
     byte[] wanted = HistoryCodec.key(key, revision);
     try (StorageIterator versions = before.iterator(Table.INDEX, wanted, HistoryCodec.after(key))) {

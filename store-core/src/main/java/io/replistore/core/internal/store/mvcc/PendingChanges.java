@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The changes of a batch that is not committed yet, as later requests of the batch see them. */
+/** The uncommitted changes of a batch, which later requests of the same batch read. */
 final class PendingChanges {
   /** The tracked size at which the changes should be committed. */
   private static final long BYTES_MAX = 8L << 20;
@@ -30,8 +30,8 @@ final class PendingChanges {
   private final TreeMap<Bytes, Optional<IndexEntry>> latest = new TreeMap<>();
 
   /**
-   * Ranges with too many deleted keys to list individually. Keys put into them afterwards are in
-   * {@link #latest}.
+   * Ranges with too many deleted keys to list individually. Keys put into these ranges afterwards
+   * are in {@link #latest}.
    */
   private final RangeSet deletedRanges = new RangeSet();
 
@@ -55,7 +55,7 @@ final class PendingChanges {
     return baseRevision;
   }
 
-  /** The change of {@code key}: null if there is none, empty if it was deleted. */
+  /** The change of {@code key}: null if there is none, empty if the key was deleted. */
   @SuppressWarnings("NullableOptional") // Null means unchanged, empty means deleted.
   @Nullable Optional<IndexEntry> get(Bytes key) {
     Optional<IndexEntry> entry = latest.isEmpty() ? null : latest.get(key);
@@ -63,13 +63,14 @@ final class PendingChanges {
   }
 
   /**
-   * Whether {@code key} is in a deleted range. Only valid if {@link #latest} has no entry for it.
+   * Whether {@code key} is in a deleted range. Only valid if {@link #latest} has no entry for the
+   * key.
    */
   private boolean isInDeletedRange(Bytes key) {
     return !deletedRanges.isEmpty() && deletedRanges.contains(key);
   }
 
-  /** Every change in order, which the writer reports whether or not it is tracked here. */
+  /** Every change in order, including the changes that are not tracked here. */
   BatchChanges sequence() {
     return sequence;
   }
@@ -107,7 +108,7 @@ final class PendingChanges {
     return bytes >= BYTES_MAX;
   }
 
-  /** Whether they must be committed before anything is read. */
+  /** Whether these changes must be committed before anything is read. */
   boolean isIncomplete() {
     return incomplete;
   }

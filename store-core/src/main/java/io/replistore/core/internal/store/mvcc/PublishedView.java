@@ -14,9 +14,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 /**
- * The newest state visible to readers. Each view is released when it has been superseded and its
- * last reader has finished. While the content of the storage is being replaced there is no view,
- * and readers wait for the next one.
+ * The newest state visible to readers. Each view is released once a newer view exists and its last
+ * reader has finished. While the content of the storage is being replaced there is no view, and
+ * readers wait for the next view.
  *
  * <p>Any number of threads may read. All other operations except {@link #close} require the commit
  * lock of {@link MvccStore}.
@@ -25,7 +25,7 @@ final class PublishedView {
   private final Supplier<OrderedStorage> storage;
   private final long cacheBytesMax;
 
-  /** Held while the content is being replaced. New readers wait on it. */
+  /** Held while the content is being replaced. New readers wait on this lock. */
   private final ReentrantLock replaceLock = new ReentrantLock();
 
   /** Signals readers of a {@link StateCopy} that the current content is about to go away. */
@@ -78,7 +78,7 @@ final class PublishedView {
       if (closed) {
         throw new StoreClosedException();
       }
-      // There is already a newer view, or the content is being replaced; wait for that.
+      // There is already a newer view, or the content is being replaced; wait for the replacement.
       awaitReplacement();
     }
   }
@@ -130,8 +130,8 @@ final class PublishedView {
 
   /**
    * Waits for all readers, runs {@code replacement} to replace the content of the storage, and
-   * publishes the result. If it throws, the old content is published again if it still exists;
-   * otherwise there is no view.
+   * publishes the result. If the replacement throws, the old content is published again, provided
+   * that it still exists; otherwise there is no view.
    */
   void replace(Runnable replacement) {
     replaceLock.lock();
@@ -173,7 +173,7 @@ final class PublishedView {
     old.awaitReaders();
   }
 
-  /** Rejects new readers and waits for the current ones. Idempotent. */
+  /** Rejects new readers and waits for the current readers. Idempotent. */
   void close() {
     replaceLock.lock();
     try {

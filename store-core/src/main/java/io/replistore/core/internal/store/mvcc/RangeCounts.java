@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Caches the key counts of large ranges. Every response reports the number of keys in its range,
- * including those beyond the limit, so without this cache a paginated read would recount the rest
- * of the range for every page.
+ * including the keys beyond the limit, so without this cache a paginated read would recount the
+ * rest of the range for every page.
  *
  * <pre>
  * page 1: ["a", "z") at revision 7 has 80,000 keys: they are counted
@@ -69,8 +69,8 @@ final class RangeCounts {
 
   /**
    * The smallest cached range that contains {@code range} and has the same end. The changes since
-   * it was counted must not be compacted, and a count after {@code at} helps only if {@code at} is
-   * recent.
+   * that range was counted must not be compacted, and a count after {@code at} helps only if {@code
+   * at} is recent.
    */
   private @Nullable Counted find(ReadView view, KeyRange range, long at) {
     long newest = view.ranges().isRecent(at) ? Long.MAX_VALUE : at;

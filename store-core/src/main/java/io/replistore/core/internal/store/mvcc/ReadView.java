@@ -20,8 +20,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable, thread-safe view of one committed state. It admits new readers until the store
- * retires it; the last reader to finish after that releases it.
+ * An immutable, thread-safe view of one committed state. New readers are admitted until the store
+ * retires the view; the last reader of a retired view releases the snapshot.
  */
 public final class ReadView extends KeyReader implements AutoCloseable {
   private final StoreMeta meta;

@@ -7,9 +7,9 @@ import io.replistore.core.internal.store.storage.StorageSnapshot;
 import java.util.function.BooleanSupplier;
 
 /**
- * A committed state for a long-running full scan. It blocks nothing, except that the storage waits
- * a few seconds for it when it is closed or replaced. The reader must therefore poll {@code
- * isRecalled} and close the copy when that returns true.
+ * A committed state for a long-running full scan. A copy blocks nothing, except that closing or
+ * replacing the storage waits a few seconds for open copies. The reader must therefore poll {@code
+ * isRecalled} and close the copy when the result is true.
  *
  * @param meta the state's metadata
  * @param members its member table

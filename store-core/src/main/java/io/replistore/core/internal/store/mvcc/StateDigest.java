@@ -15,16 +15,17 @@ import java.security.MessageDigest;
 import java.util.function.BooleanSupplier;
 
 /**
- * The hash that members compare, computed in slices. Unlike {@link StoreHasher} it also covers both
- * parts of the index, because reads take small values from there.
+ * The hash that members compare, computed in slices. Unlike {@link StoreHasher}, this digest also
+ * covers both parts of the index, because reads take small values from the index.
  *
- * <p>It describes the store as it was at one revision and one compact revision, so later writes and
- * the progress of the compactor do not affect it. It is a sum over entries, which lets each table
- * be read in its own order. The definition is part of the protocol between members.
+ * <p>The digest describes the store as it was at one revision and one compact revision, so later
+ * writes and the progress of the compactor do not affect the result. The digest is a sum over
+ * entries, which lets each table be read in its own order. The definition is part of the protocol
+ * between members.
  *
  * <p>A record up to the compact revision counts only if its version is still readable. Looking that
- * up would cost a random read per key. Instead, all such puts are added, and those that the
- * compactor has yet to remove are subtracted when the history is read. Not thread-safe.
+ * version up would cost a random read per key. Instead, all such puts are added, and the puts that
+ * the compactor has yet to remove are subtracted when the history is read. Not thread-safe.
  */
 public final class StateDigest {
   private enum Part {
@@ -43,10 +44,10 @@ public final class StateDigest {
   private byte[] resumeAt = RevisionCodec.lowest(0);
   private long sum;
 
-  /** The puts up to the compact revision among the records, minus those in the history. */
+  /** The puts up to the compact revision among the records, minus such puts in the history. */
   private long orphans;
 
-  /** The history entry before the current one. */
+  /** The history entry before the current entry. */
   private byte[] previous = new byte[0];
 
   /**

@@ -13,8 +13,9 @@ import java.security.NoSuchAlgorithmException;
 
 /**
  * Computes a hash of all versions that can be read. Members remove compacted versions at different
- * times, so a version that a compaction has made unreadable never counts, even if it still exists.
- * A delete at exactly the compact revision does not count either, because only a watch can see it.
+ * times, so a version that a compaction has made unreadable never counts, even before its removal.
+ * A delete at exactly the compact revision does not count either, because only a watch can see that
+ * delete.
  */
 public final class StoreHasher {
   private StoreHasher() {}
@@ -23,8 +24,9 @@ public final class StoreHasher {
    * The hash of {@code copy} up to {@code revision}.
    *
    * @param check called for every version; throws to abort reading
-   * @throws io.replistore.api.error.CompactedException if that is below the compact revision
-   * @throws io.replistore.api.error.FutureRevisionException if that does not exist yet
+   * @throws io.replistore.api.error.CompactedException if the revision is below the compact
+   *     revision
+   * @throws io.replistore.api.error.FutureRevisionException if the revision does not exist yet
    */
   public static long hash(StateCopy copy, long revision, Runnable check) {
     long compactRevision = copy.meta().compactRevision();

@@ -35,7 +35,7 @@ public final class StoredLeases {
     batch.put(Table.LEASES, ScheduleCodec.clockKey(), ScheduleCodec.encode(clock));
   }
 
-  /** Writes the rows of a lease. The caller counts a scheduled one in the clock. */
+  /** Writes the rows of a lease. The caller counts a scheduled lease in the clock. */
   public static void put(StorageBatch batch, long id, LeaseCodec.Entry lease) {
     batch.put(Table.LEASES, key(id, lease), LeaseCodec.encode(lease));
     if (lease.isScheduled()) {
@@ -69,7 +69,7 @@ public final class StoredLeases {
     return lease == null ? null : LeaseCodec.decode(lease);
   }
 
-  /** The lowest ID of a lease between two positive ones; {@code end} if there is none. */
+  /** The lowest ID of a lease between two positive IDs; {@code end} if there is none. */
   static long firstId(KeyReader view, long start, long end) {
     try (StorageIterator tracked =
             view.snapshot().iterator(Table.LEASES, LeaseCodec.key(start), LeaseCodec.key(end));
@@ -100,7 +100,7 @@ public final class StoredLeases {
             && Long.compareUnsigned(LeaseCodec.id(one.key()), LeaseCodec.id(other.key())) < 0);
   }
 
-  /** Visits the leases that the leader tracks, without reading the others. */
+  /** Visits the leases that the leader tracks, without reading the scheduled leases. */
   public static void forEachTracked(
       StorageSnapshot snapshot, BiConsumer<LeaseId, LeaseCodec.Entry> action) {
     try (StorageIterator tracked = tracked(snapshot)) {

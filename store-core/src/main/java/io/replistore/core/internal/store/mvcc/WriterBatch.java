@@ -20,15 +20,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * The storage changes of a writer. A request can change any number of keys, so a large batch is
  * written in parts. The parts are invisible until the commit: readers use the last published view,
- * and no other is published meanwhile. If the process exits in between, {@link
- * PartialBatchRollback} rolls them back at the next start.
+ * and no other view is published meanwhile. If the process exits in between, {@link
+ * PartialBatchRollback} rolls the parts back at the next start.
  *
  * <p>Only key changes and {@link #deleteLease} are written early, because only they can be rolled
  * back; everything else waits for the commit. Confined to the apply thread.
  */
 final class WriterBatch implements AutoCloseable {
   /**
-   * The size at which a part is written. Parts live in native memory. For larger ones the C
+   * The size at which a part is written. Parts live in native memory. For larger parts the C
    * allocator would request fresh pages from the OS each time, which would dominate the cost.
    */
   static final long PART_BYTES_MAX = 2L << 20;
@@ -55,13 +55,13 @@ final class WriterBatch implements AutoCloseable {
   private boolean hasParts;
   private boolean hasUndoRecords;
 
-  /** Whether it must not be written in parts, however large it gets. */
+  /** Whether the batch must be written whole, regardless of its size. */
   private boolean isWhole;
 
   /**
    * An empty batch.
    *
-   * @param isKept whether it will be committed; if not, it holds nothing
+   * @param isKept whether the batch will be committed; any other batch holds nothing
    */
   WriterBatch(MvccStore store, boolean isKept) {
     this.store = store;
@@ -76,7 +76,7 @@ final class WriterBatch implements AutoCloseable {
   /**
    * Writes the new version {@code entry} of {@code key}.
    *
-   * @param previous the version before it, if the key existed
+   * @param previous the preceding version, if the key existed
    * @param supersededBefore see {@link RecordCodec}
    */
   void put(
@@ -118,7 +118,10 @@ final class WriterBatch implements AutoCloseable {
     endChange();
   }
 
-  /** Deletes a stored lease that ends at revision {@code main}, and keeps it for a rollback. */
+  /**
+   * Deletes a stored lease that ends at revision {@code main}, and keeps an undo record for a
+   * rollback.
+   */
   void deleteLease(long id, LeaseCodec.Entry lease, long main) {
     StoredLeases.delete(part, id, lease);
     put(Table.LEASES, ScheduleCodec.undoKey(main, id), LeaseCodec.encode(lease));
@@ -182,7 +185,7 @@ final class WriterBatch implements AutoCloseable {
 
   /**
    * Adds the history entries after the other index entries, which are in a different key range.
-   * RocksDB inserts a key fastest if it directly follows the previous one, as in a queue.
+   * RocksDB inserts a key fastest if it directly follows the previous key, as in a queue.
    */
   private void addHistory() {
     for (int i = 0; i < history.size(); i += 2) {

@@ -27,10 +27,13 @@ public final class DurableFiles {
     }
   }
 
-  /** Fsyncs {@code directory}, making creations, renames and deletions in it durable. */
+  /**
+   * Fsyncs {@code directory}, making the creation, renaming and deletion of its entries durable.
+   */
   public static void syncDirectory(Path directory) throws IOException {
     if (WINDOWS) {
-      // It cannot open a directory for fsync, and its file system keeps the entries durable itself.
+      // Windows cannot open a directory for fsync, and its file system keeps the entries durable
+      // itself.
       return;
     }
     try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
@@ -75,7 +78,8 @@ public final class DurableFiles {
   }
 
   /**
-   * Replaces {@code file} atomically: even after a power failure it has the old or the new content.
+   * Replaces {@code file} atomically: even after a power failure the file has the old or the new
+   * content.
    */
   public static void replace(Path file, byte[] content) throws IOException {
     Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
@@ -85,7 +89,7 @@ public final class DurableFiles {
     syncDirectory(Objects.requireNonNull(file.toAbsolutePath().getParent(), "a parent directory"));
   }
 
-  /** Makes the directory {@code root}, everything in it, and its own name durable. */
+  /** Makes the directory {@code root}, its content, and its own name durable. */
   public static void syncTree(Path root) throws IOException {
     for (Path path : walk(root)) {
       if (Files.isDirectory(path)) {
@@ -97,7 +101,7 @@ public final class DurableFiles {
     syncDirectory(Objects.requireNonNull(root.toAbsolutePath().getParent(), "a parent directory"));
   }
 
-  /** Deletes {@code root} and everything in it, if it is there. */
+  /** Deletes {@code root} and its content; does nothing if {@code root} is missing. */
   public static void deleteTree(Path root) throws IOException {
     deleteTree(root, FileRetries.SYSTEM);
   }

@@ -8,9 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * The file that stops etcd from serving an empty store in a Replistore data directory. It has the
- * name of etcd's only subdirectory, and etcd exits if it cannot create that. Older releases ignore
- * the file.
+ * The file that stops etcd from serving an empty store in a Replistore data directory. The file has
+ * the name of etcd's only subdirectory, and etcd exits when creating that subdirectory fails. Older
+ * releases ignore the file.
  */
 public final class EtcdMarker {
   /** The name of this file, and of etcd's subdirectory. */

@@ -31,7 +31,7 @@ public final class FileRetries {
     void sleep(long millis) throws InterruptedException, IOException;
   }
 
-  /** An operation that can be repeated after it has failed. */
+  /** An operation that can be repeated after a failure. */
   @FunctionalInterface
   public interface Operation<T> {
     T run() throws IOException;
@@ -71,7 +71,7 @@ public final class FileRetries {
 
   /**
    * A sharing violation has no exception class of its own. A deleted file stays in its directory
-   * until it is closed.
+   * until its last handle is closed.
    */
   private static boolean mayBeHeld(FileSystemException e) {
     return e.getClass() == FileSystemException.class

@@ -19,16 +19,16 @@ public interface OrderedStorage extends AutoCloseable {
   /** The value under {@code key} in the newest committed state, or null. */
   byte @Nullable [] get(Table table, byte[] key);
 
-  /** An immutable view of the newest committed state. The caller closes it. */
+  /** An immutable view of the newest committed state. The caller closes the snapshot. */
   StorageSnapshot snapshot();
 
-  /** An empty batch. The caller closes it. */
+  /** An empty batch. The caller closes the batch. */
   StorageBatch newBatch();
 
   /**
-   * Applies {@code batch} atomically. It is guaranteed to survive a process crash only after {@link
-   * #flush()}; what survives is always a prefix of the commits. The batch must come from this
-   * storage and may be committed only once.
+   * Applies {@code batch} atomically. The commit is guaranteed to survive a process crash only
+   * after {@link #flush()}; what survives is always a prefix of the commits. The batch must come
+   * from this storage and may be committed only once.
    */
   void commit(StorageBatch batch);
 
@@ -51,22 +51,22 @@ public interface OrderedStorage extends AutoCloseable {
   void checkpoint(Path directory);
 
   /**
-   * Verifies the integrity of {@code checkpoint} by reading all of it. The checkpoint was written
-   * by {@link #checkpoint} and shares files with this storage. May be called from any thread and
-   * does not block other operations.
+   * Verifies the integrity of {@code checkpoint} by reading all its files. The checkpoint was
+   * written by {@link #checkpoint} and shares files with this storage. May be called from any
+   * thread and does not block other operations.
    *
    * @throws CorruptionException if the checkpoint is corrupt
    */
   default void verify(Path checkpoint) {}
 
   /**
-   * Replaces all content with that of {@code checkpoint}, a directory written by {@link
+   * Replaces all content with the content of {@code checkpoint}, a directory written by {@link
    * #checkpoint}, possibly on another member. The directory is not modified and is not needed
    * afterwards. All snapshots, iterators and batches must be closed first, and no thread may read
    * until this returns. A crash during the restore leaves either the old or the new content.
    *
    * @throws CorruptionException if {@code checkpoint} is corrupt, in which case the old content is
-   *     unchanged; or if the storage fails, in which case it is closed
+   *     unchanged; or if the storage fails, in which case the storage is closed
    */
   void restore(Path checkpoint);
 

@@ -4,8 +4,8 @@ package io.replistore.core.internal.store.storage;
  * A bulk load of entries into one table, in key order. No other entry of the table may lie between
  * the first and the last key.
  *
- * <p>Not thread-safe. Any thread may fill it, but only the storage's committing thread may call
- * {@link #commit()}.
+ * <p>Not thread-safe. Any thread may fill the run, but only the storage's committing thread may
+ * call {@link #commit()}.
  */
 public interface SortedRun extends AutoCloseable {
   /** Adds an entry. Its key must be greater than all previous keys. */

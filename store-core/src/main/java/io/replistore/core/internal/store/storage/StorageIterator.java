@@ -9,8 +9,8 @@ public interface StorageIterator extends AutoCloseable {
 
   /**
    * Moves, forward or backward, to the first entry at or above {@code key}. A key below the lower
-   * bound is clamped to it; the iterator never leaves its bounds. A descending iterator moves to
-   * the last entry at or below {@code key}.
+   * bound is clamped to that bound; the iterator never leaves its bounds. A descending iterator
+   * moves to the last entry at or below {@code key}.
    */
   void seek(byte[] key);
 

@@ -9,8 +9,8 @@ public interface StorageSnapshot extends AutoCloseable {
 
   /**
    * Iterates in ascending order from {@code from} (inclusive) to {@code to} (exclusive; null means
-   * unbounded). The iterator starts on the first key. The caller uses it on one thread and closes
-   * it before the snapshot.
+   * unbounded). The iterator starts on the first key. The caller confines the iterator to one
+   * thread, and closes the iterator before the snapshot.
    */
   StorageIterator iterator(Table table, byte[] from, byte @Nullable [] to);
 

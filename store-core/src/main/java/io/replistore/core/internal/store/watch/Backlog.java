@@ -37,8 +37,9 @@ final class Backlog {
   }
 
   /**
-   * Adds {@code events}; returns false if a limit would be exceeded. If nothing is waiting, they
-   * are always added: they are already in memory, so reading them again later would save nothing.
+   * Adds {@code events}; returns false if a limit would be exceeded. If nothing is waiting, the
+   * events are always added: they are already in memory, so reading them again later would save
+   * nothing.
    */
   boolean offer(Events events) {
     int added = events.events().size();
@@ -53,7 +54,10 @@ final class Backlog {
     return true;
   }
 
-  /** Adds a progress signal. It replaces a progress signal at the end, so these need no limit. */
+  /**
+   * Adds a progress signal. The new signal replaces a progress signal at the end of the queue, so
+   * progress signals need no limit.
+   */
   void offerProgress(long revision) {
     if (signals.peekLast() instanceof Progress) {
       signals.removeLast();

@@ -58,12 +58,15 @@ final class CatchUpBudget {
     watcher.runTask();
   }
 
-  /** Changes a page's reservation from {@code before} to {@code now} bytes; 0 releases it. */
+  /**
+   * Changes a page's reservation from {@code before} to {@code now} bytes; 0 releases the
+   * reservation.
+   */
   void resize(long before, long now) {
     List<HubWatcher> next = new ArrayList<>();
     synchronized (this) {
       taken += now - before;
-      // Wake all if nothing is reserved: if the woken ones need no page, no later release would
+      // Wake all if nothing is reserved: if the woken watchers need no page, no later release would
       // wake the rest.
       long free = taken == 0 ? Long.MAX_VALUE : (bytesMax - taken) / UNREAD_BYTES;
       for (Iterator<HubWatcher> all = waiting.iterator(); all.hasNext() && next.size() < free; ) {
@@ -79,7 +82,7 @@ final class CatchUpBudget {
 
   static long bytes(List<Event> events) {
     return events instanceof StoredList
-        ? UNREAD_BYTES // the piece that it caches
+        ? UNREAD_BYTES // the piece that the list caches
         : events.stream().mapToLong(Backlog::bytes).sum();
   }
 }

@@ -20,8 +20,9 @@ import org.slf4j.LoggerFactory;
 /** The queues for the turns of all watchers: one for each executor. */
 final class DispatchQueues {
   /**
-   * The maximum lag at which a watcher still shares a queue with synced ones. One page covers this
-   * many revisions, so it delays them no more than a listener call would.
+   * The maximum lag at which a watcher still shares a queue with synced watchers. One page covers
+   * this many revisions, so reading that page delays the synced watchers no more than a listener
+   * call would.
    */
   private static final long NEAR_REVISIONS = 256;
 
@@ -47,8 +48,8 @@ final class DispatchQueues {
   /** Creates queues in which application listeners may hold {@code pageBytesMax} of history. */
   DispatchQueues(WatchThreads threads, Ticker ticker, long pageBytesMax) {
     IdentityHashMap<Executor, DispatchQueue> made = new IdentityHashMap<>();
-    // Library handlers do not block, so few run at a time. They must not wait for application
-    // listeners, which may be waiting for them.
+    // Library handlers do not block, so few run at a time. A handler must not wait for an
+    // application listener, which may be waiting for that handler.
     CatchUpBudget unlimited = new CatchUpBudget(Long.MAX_VALUE);
     CatchUpBudget limited = new CatchUpBudget(pageBytesMax);
     own = lane(threads.own(), threads.ownBehind(), unlimited, ticker, made);
@@ -109,14 +110,14 @@ final class DispatchQueues {
    * The watchers with pending work, and the tasks on the dispatcher that run their turns.
    *
    * <p>At most one task waits in the dispatcher at a time, even if many watchers are ready, because
-   * submitting a task for each of a thousand watchers would be the largest cost of a commit. Before
-   * a task begins a turn, it submits another task if more watchers are ready. So a listener that
-   * blocks only occupies its own thread.
+   * submitting a task for each of a thousand watchers would be the largest cost of a commit. If
+   * more watchers are ready, a task submits another task before beginning a turn. So a listener
+   * that blocks only occupies its own thread.
    *
-   * <p>Holds each watcher at most once, so the number of watchers bounds it. Thread-safe.
+   * <p>Holds each watcher at most once, so the number of watchers bounds the queue. Thread-safe.
    */
   static final class DispatchQueue {
-    /** How many turns a task runs before it lets other tasks of the dispatcher use the thread. */
+    /** How many turns a task runs before letting other tasks of the dispatcher use the thread. */
     private static final int TASKS_PER_RUN_MAX = 64;
 
     /** The retry delay after the dispatcher rejected a task or the history was unreadable. */
@@ -142,7 +143,7 @@ final class DispatchQueues {
 
     /**
      * Adds a watcher that is not in the queue. Never calls the dispatcher, so locks may be held;
-     * {@link #dispatch} must follow when they are not.
+     * {@link #dispatch} must follow once the locks are released.
      */
     void add(HubWatcher watcher) {
       ready.add(watcher);
@@ -194,7 +195,7 @@ final class DispatchQueues {
 
     /** Runs turns on this thread: a limited number, or all that are ready while closing. */
     void runTasks() {
-      // Not the outermost call if a listener itself runs tasks of the dispatcher while it waits for
+      // Not the outermost call if a listener itself runs tasks of the dispatcher while waiting for
       // something.
       boolean outermost = busyThreads.add(Thread.currentThread());
       try {

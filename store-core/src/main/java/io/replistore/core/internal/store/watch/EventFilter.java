@@ -7,8 +7,8 @@ import io.replistore.api.watch.WatchOptions;
 /**
  * Selects the events that a watcher receives from its range, and their form.
  *
- * @param puts whether it receives puts
- * @param deletes whether it receives deletes
+ * @param puts whether the watcher receives puts
+ * @param deletes whether the watcher receives deletes
  * @param previous whether events include the previous entry
  */
 public record EventFilter(boolean puts, boolean deletes, boolean previous) {
@@ -31,7 +31,7 @@ public record EventFilter(boolean puts, boolean deletes, boolean previous) {
     return event.type() == Event.Type.PUT ? puts : deletes;
   }
 
-  /** Strips the previous entry, for a watcher that did not request it. */
+  /** Strips the previous entry, for a watcher that did not request previous entries. */
   static Event withoutPrevious(Event event) {
     return event.previous() == Previous.NOT_REQUESTED
         ? event

@@ -15,12 +15,12 @@ public interface EventHistory {
   long currentRevision();
 
   /**
-   * Reads the changes in {@code range} from revision {@code from} on, in order. It scans a bounded
-   * number of changes, so a page may be empty although more changes follow. A page never ends
-   * inside a revision.
+   * Reads the changes in {@code range} from revision {@code from} on, in order. One call scans a
+   * bounded number of changes, so a page may be empty although more changes follow. A page never
+   * ends inside a revision.
    *
-   * @param filter selects the events, and whether they carry the previous entry or the reason it is
-   *     missing; otherwise they have {@link Event.Previous#NOT_REQUESTED}
+   * @param filter selects the events, and whether they carry the previous entry or the reason why
+   *     that entry is missing; otherwise they have {@link Event.Previous#NOT_REQUESTED}
    * @param eventsMax a soft limit; a single revision may exceed it
    * @throws CompactedException if {@code from} is below the compact revision
    * @throws UnavailableException if the history is temporarily unreadable, for example during a
@@ -31,10 +31,10 @@ public interface EventHistory {
   /**
    * A part of the history.
    *
-   * @param events the changes in it, in order of revision and then as the request made them; a
-   *     {@link io.replistore.api.StoredList} if they are too many for the heap
-   * @param next the revision where the next page begins; everything below it was covered. It is
-   *     above the newest revision when the reader has caught up
+   * @param events the changes in this page, in order of revision and then as the request made them;
+   *     a {@link io.replistore.api.StoredList} if they are too many for the heap
+   * @param next the revision where the next page begins; all earlier revisions were covered. Above
+   *     the newest revision when the reader has caught up
    */
   record Page(List<Event> events, long next) {}
 }

@@ -30,7 +30,7 @@ final class FanOut {
    *
    * @param revision the commit's last revision
    * @param lacksPrevious whether any event is missing its previous entry, because no watcher wanted
-   *     it when the events were collected or because it was not in memory
+   *     previous entries when the events were collected, or because the entry was not in memory
    */
   record Commit(Revision revision, boolean lacksPrevious) {}
 
@@ -44,7 +44,9 @@ final class FanOut {
     return false;
   }
 
-  /** The events from revision {@code next} on, for a watcher that has already read earlier ones. */
+  /**
+   * The events from revision {@code next} on, for a watcher that has already read earlier events.
+   */
   static Events from(long next, Events matching) {
     List<Event> events = matching.events();
     if (events.get(0).revision().value() >= next) {
@@ -55,7 +57,10 @@ final class FanOut {
         matching.revision());
   }
 
-  /** Offers each watcher its events; returns those that could not take them and fell behind. */
+  /**
+   * Offers each watcher its events; returns the watchers that could not take the events and fell
+   * behind.
+   */
   List<HubWatcher> deliver(List<Event> events, long revision, boolean lacksPrevious) {
     Commit commit = new Commit(Revision.of(revision), lacksPrevious);
     for (Event event : events) {
@@ -75,8 +80,8 @@ final class FanOut {
   }
 
   /**
-   * Offers {@code event} only to the single-key watchers of its key. Returns those that could not
-   * take it and fell behind.
+   * Offers {@code event} only to the single-key watchers of its key. Returns the watchers that
+   * could not take the event and fell behind.
    */
   List<HubWatcher> deliverToWatchersOfKey(Event event) {
     WatcherGroup group = index.ofKey(event.key());

@@ -8,8 +8,8 @@ import java.util.concurrent.locks.ReentrantLock;
  * threads may open and close watchers continuously, but only one at a time gets past the queue. The
  * apply thread therefore waits for at most one short critical section, not for every queued thread.
  *
- * <p>A single lock is not enough: an unfair one favors threads that are already running, and with a
- * fair one each commit waits until every queued thread has been woken.
+ * <p>A single lock is not enough: an unfair lock favors threads that are already running, and with
+ * a fair lock each commit waits until every queued thread has been woken.
  */
 final class HubLock {
   private final ReentrantLock queue = new ReentrantLock();
@@ -52,9 +52,9 @@ final class HubLock {
   }
 
   /**
-   * A fair lock on which the store may barge ahead of queued threads whenever it is free. A queued
-   * virtual thread cannot run while others occupy all carriers, and those may be waiting for the
-   * store to apply their writes.
+   * A fair lock on which the store may barge ahead of queued threads whenever the lock is free. A
+   * queued virtual thread cannot run while other virtual threads occupy all carriers, and those
+   * threads may be waiting for the store to apply their writes.
    */
   private static final class StoreLock extends ReentrantLock {
     private static final long serialVersionUID = 1L;

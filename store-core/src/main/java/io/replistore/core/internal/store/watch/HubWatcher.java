@@ -14,10 +14,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One watcher: whether it is synced, its queued signals, and its turns on the dispatcher.
+ * One watcher: its sync state, its queued signals, and its turns on the dispatcher.
  *
- * <p>To change its state, both the hub's lock and its own lock are needed, so either is enough to
- * read it:
+ * <p>Changing the sync state needs both the hub's lock and the watcher's own lock, so either lock
+ * is enough for reading:
  *
  * <pre>
  *   PARKED --- the head comes to start - 1 ---> SYNCED <--- caught up --- UNSYNCED
@@ -30,13 +30,13 @@ import org.jspecify.annotations.Nullable;
 final class HubWatcher implements Watcher {
   /** The watcher's position relative to the head. */
   private enum SyncState {
-    /** Its start revision is in the future. */
+    /** The watcher's start revision is in the future. */
     PARKED,
-    /** It is catching up from the history. */
+    /** The watcher is catching up from the history. */
     UNSYNCED,
-    /** It receives each commit directly. */
+    /** The watcher receives each commit directly. */
     SYNCED,
-    /** The history is being reopened or replaced, and it receives nothing meanwhile. */
+    /** The history is being reopened or replaced, and the watcher receives nothing meanwhile. */
     HELD
   }
 
@@ -46,7 +46,10 @@ final class HubWatcher implements Watcher {
   private final WatcherTask task;
   private final DispatchQueues.Lane lane;
 
-  /** A private monitor, because the application holds the watcher and could synchronize on it. */
+  /**
+   * A private monitor, because the application holds the watcher and could synchronize on that
+   * object.
+   */
   private final Object lock = new Object();
 
   @GuardedBy("lock")
@@ -120,13 +123,13 @@ final class HubWatcher implements Watcher {
   /** Sends a progress signal, or defers the request until the watcher has caught up. */
   void notifyProgress() {
     synchronized (lock) {
-      // Read under the lock, or a signal with a later revision could overtake this one.
+      // Read under the lock, or a signal with a later revision could overtake this signal.
       long head = hub.head();
       if (last == null && syncState == SyncState.SYNCED) {
         offerProgress(head);
       } else if (last == null) {
-        // The signal is due when the watcher has caught up. If the watch starts in the future, it
-        // is due when the head reaches the revision before the start.
+        // The signal is due when the watcher has caught up. If the watch starts in the future, the
+        // signal is due when the head reaches the revision before the start.
         backlog.requestProgress(head);
       }
     }
@@ -142,10 +145,10 @@ final class HubWatcher implements Watcher {
   }
 
   /**
-   * Sends the progress of a synced watcher. It has all events up to {@code head}, because the hub
-   * moves the head only after offering a commit to all watchers. If the hub is just offering a
-   * commit and this watcher already has its part, it has all events up to {@code next - 1}. Guarded
-   * by lock.
+   * Sends the progress of a synced watcher. Such a watcher has all events up to {@code head},
+   * because the hub moves the head only after offering a commit to all watchers. If the hub is just
+   * offering a commit and this watcher already has its part, the watcher has all events up to
+   * {@code next - 1}. Guarded by lock.
    */
   @GuardedBy("lock")
   private void offerProgress(long head) {
@@ -159,7 +162,7 @@ final class HubWatcher implements Watcher {
     return syncState == SyncState.SYNCED && !isEnding();
   }
 
-  /** The first revision that it still needs. */
+  /** The first revision that the watcher still needs. */
   long next() {
     synchronized (lock) {
       return next;
@@ -179,7 +182,7 @@ final class HubWatcher implements Watcher {
     }
   }
 
-  /** Ends the hold; the watcher reads what it has missed. Called with the hub's lock held. */
+  /** Ends the hold; the watcher reads the missed events. Called with the hub's lock held. */
   void catchUp() {
     synchronized (lock) {
       fallBehind(next);
@@ -204,8 +207,8 @@ final class HubWatcher implements Watcher {
   }
 
   /**
-   * Adds the events of a commit to the backlog. Returns false if that is not possible; the watcher
-   * is then behind. Called with the hub's lock held, when synced.
+   * Adds the events of a commit to the backlog. Returns false if the backlog cannot take them; the
+   * watcher is then behind. Called with the hub's lock held, when synced.
    */
   boolean offer(Events matching, FanOut.Commit commit) {
     synchronized (lock) {
@@ -240,7 +243,8 @@ final class HubWatcher implements Watcher {
 
   /**
    * If the backlog holds any event up to {@code revision}, drops the whole backlog and makes the
-   * watcher read it from the history. Returns whether it did. Called with the hub's lock held.
+   * watcher read those events from the history. Returns whether the backlog was dropped. Called
+   * with the hub's lock held.
    */
   boolean dropEvents(long revision) {
     synchronized (lock) {
@@ -265,8 +269,8 @@ final class HubWatcher implements Watcher {
   }
 
   /**
-   * Drops all waiting signals, and makes {@code signal} the last one. Returns false if there
-   * already is a last one. Called with the hub's lock held.
+   * Drops all waiting signals, and makes {@code signal} the last signal. Returns false if there
+   * already is a last signal. Called with the hub's lock held.
    */
   boolean beginEnd(WatchSignal signal) {
     synchronized (lock) {
@@ -305,7 +309,7 @@ final class HubWatcher implements Watcher {
     return lane.at(syncState == SyncState.UNSYNCED && last == null ? hub.head() - next : 0);
   }
 
-  /** Schedules another turn after the current one. */
+  /** Schedules another turn after the current turn. */
   void continueAfter() {
     synchronized (lock) {
       queue().add(this);
@@ -313,14 +317,14 @@ final class HubWatcher implements Watcher {
     hub.dispatch();
   }
 
-  /** The watcher's lag in revisions; 0 if it is synced. */
+  /** The watcher's lag in revisions; 0 for a synced watcher. */
   long revisionsBehind() {
     synchronized (lock) {
       return syncState == SyncState.UNSYNCED ? hub.head() + 1 - next : 0;
     }
   }
 
-  /** Whether its next turn will read from the history. */
+  /** Whether the watcher's next turn will read from the history. */
   boolean needsPage() {
     synchronized (lock) {
       return syncState == SyncState.UNSYNCED && !suspended && last == null;
@@ -350,7 +354,7 @@ final class HubWatcher implements Watcher {
     }
   }
 
-  /** Whether it has a last signal, so that no other can follow. */
+  /** Whether the watcher has a last signal, so that no other signal can follow. */
   boolean isEnding() {
     synchronized (lock) {
       return last != null;
@@ -363,7 +367,7 @@ final class HubWatcher implements Watcher {
    */
   void advanceTo(long revision) {
     synchronized (lock) {
-      // A page that was read while the storage was reopened may end before it began.
+      // A page that was read while the storage was reopened may end before its start.
       next = Math.max(next, revision);
       if (syncState != SyncState.HELD && last == null && backlog.takeRequests(revision - 1)) {
         backlog.offerProgress(revision - 1);
@@ -386,7 +390,7 @@ final class HubWatcher implements Watcher {
     runTask();
   }
 
-  /** Ends a turn with work remaining; {@link #runTask} starts the next one. */
+  /** Ends a turn with work remaining; {@link #runTask} starts the next turn. */
   void pause() {
     synchronized (lock) {
       scheduled = false;
@@ -397,7 +401,7 @@ final class HubWatcher implements Watcher {
     hub.dispatch();
   }
 
-  /** Schedules a turn, unless one is already scheduled or there is nothing to do. */
+  /** Schedules a turn, unless a turn is already scheduled or there is nothing to do. */
   void runTask() {
     synchronized (lock) {
       schedule();

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * Maps key ranges to values, and finds the values of all ranges that contain a key. The cost of a
  * search depends on the number of matches, and on the logarithm of the number of ranges.
  *
- * <p>It is a treap, ordered by the start and then the end of the ranges. Each node knows the
+ * <p>The tree is a treap, ordered by the start and then the end of the ranges. Each node knows the
  * highest end in its subtree, so that a search can skip every subtree that ends too early:
  *
  * <pre>
@@ -53,7 +53,7 @@ final class IntervalTree<V> {
     return found == null ? null : found.value;
   }
 
-  /** Removes {@code range}; does nothing if it is not there. */
+  /** Removes {@code range}; does nothing if the range is absent. */
   void remove(KeyRange range) {
     if (find(range) != null) {
       root = remove(root, range.start(), range.endExclusive());

@@ -5,8 +5,8 @@ import io.replistore.api.watch.Event;
 import java.util.List;
 
 /**
- * Delivers a commit whose events do not fit on the heap. They are read from the history in parts,
- * and the hub's lock is held only while a part is offered. Apply thread only.
+ * Delivers a commit whose events do not fit on the heap. The events are read from the history in
+ * parts, and the hub's lock is held only while a part is offered. Apply thread only.
  *
  * @param lock guards {@code registry}
  */

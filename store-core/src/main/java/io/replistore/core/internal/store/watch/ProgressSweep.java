@@ -15,14 +15,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends progress signals to watchers that were idle for their progress interval, using one timer
  * for all. Sending other signals costs nothing extra, because deadlines are updated lazily: when a
- * deadline passes and the watcher was not idle, it is rescheduled.
+ * deadline passes and the watcher was not idle, the watcher gets a new deadline.
  *
  * <p>Thread-safe. Watchers are called with no lock held.
  */
 final class ProgressSweep {
   /**
-   * Deadlines that are closer together than this may be handled together, the earlier ones a little
-   * late.
+   * Deadlines that are closer together than this may be handled together, the earlier deadlines a
+   * little late.
    */
   private static final long GRANULARITY_NANOS = Duration.ofMillis(50).toNanos();
 
@@ -92,7 +92,7 @@ final class ProgressSweep {
   private List<HubWatcher> takeIdle() {
     lock.lock();
     try {
-      // Cancel the timer, because a newer one than the one that has fired would start a second
+      // Cancel the timer, because a timer that was set after the expired timer would start a second
       // chain.
       cancelTimer();
       long now = ticker.nanos();

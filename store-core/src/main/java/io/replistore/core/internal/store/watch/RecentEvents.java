@@ -49,7 +49,7 @@ final class RecentEvents {
 
   /**
    * Called once all events up to {@code revision} are accounted for. Returns the last revision
-   * whose events may no longer be queued, or 0 if that has not changed.
+   * whose events may no longer be queued, or 0 if that revision has not changed.
    */
   long endCommit(long revision) {
     if (bytes < bytesMax / 2) {

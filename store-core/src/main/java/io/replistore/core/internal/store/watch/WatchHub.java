@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  * order and one call at a time.
  *
  * <p>The apply thread never runs a listener and never waits for one. If the backlog of a watcher is
- * full, the watcher stops taking part in commits, and reads the history until it has caught up. The
- * same happens if its queued events become too old; see {@link RecentEvents}.
+ * full, the watcher stops taking part in commits, and reads the history until caught up. The same
+ * happens if its queued events become too old; see {@link RecentEvents}.
  *
  * <p>The events of a commit may be incomplete. Revisions are missing if there was no watcher when
  * the events were collected, and previous entries are missing if no watcher wanted them. Watchers
@@ -65,8 +65,8 @@ public final class WatchHub implements AutoCloseable {
    * Creates an empty hub at the current revision of {@code history}.
    *
    * @param ticker times the progress signals
-   * @param backlogEventsMax how many events may be queued for a watcher before it falls behind; a
-   *     single commit may always exceed it
+   * @param backlogEventsMax how many events may be queued for a watcher before the watcher falls
+   *     behind; a single commit may always exceed this limit
    * @param watchersMax the maximum number of watchers
    * @param waitingBytesMax the budget for the queued events of all watchers, and the same again for
    *     the history pages that listeners hold
@@ -110,7 +110,7 @@ public final class WatchHub implements AutoCloseable {
    * @throws InvalidRangeException if {@code range} is empty
    * @throws OverloadedException if there are too many watchers
    * @throws StoreClosedException if the hub is closed
-   * @throws StoreException the cause given to {@link #fail}, after that
+   * @throws StoreException the cause given to {@link #fail}, once the hub has failed
    */
   public Watcher register(KeyRange range, WatchOptions options, WatchListener listener) {
     return register(range, options, listener, lanes.listeners());
@@ -152,9 +152,9 @@ public final class WatchHub implements AutoCloseable {
   }
 
   /**
-   * Whether any watcher exists, so that events must be collected. Any thread. Call it once per
-   * commit, before the first change: the result can change at any time, and a partial revision
-   * would be mistaken for a complete one.
+   * Whether any watcher exists, so that events must be collected. Any thread. Call this method once
+   * per commit, before the first change: the result can change at any time, and a partial revision
+   * would be mistaken for a complete revision.
    */
   public boolean wantsEvents() {
     return registry.wantsEvents();
@@ -202,7 +202,10 @@ public final class WatchHub implements AutoCloseable {
     }
   }
 
-  /** Marks the unsynced {@code watcher} as synced if it has read everything up to the head. */
+  /**
+   * Marks the unsynced {@code watcher} as synced, provided that the watcher has read everything up
+   * to the head.
+   */
   void syncIfCaughtUp(HubWatcher watcher) {
     if (watcher.next() <= registry.head()) {
       return; // common case: skip the lock
@@ -222,8 +225,8 @@ public final class WatchHub implements AutoCloseable {
   }
 
   /**
-   * The store has moved to {@code revision} without a change. Synced watchers continue; those that
-   * start at a skipped revision get {@link WatchSignal.Compacted}. Apply thread only.
+   * The store has moved to {@code revision} without a change. Synced watchers continue; watchers
+   * that start at a skipped revision get {@link WatchSignal.Compacted}. Apply thread only.
    */
   public void onEmptyJump(long revision) {
     lock.runAsStore(() -> registry.moveHead(revision));
@@ -233,7 +236,7 @@ public final class WatchHub implements AutoCloseable {
   /**
    * The history is about to be reopened or replaced. The library's handlers get {@link
    * WatchSignal.Compacted} now, because they retry. The application's watchers are silent until
-   * {@link #releaseHeld}, and so are those registered meanwhile. Any thread; does not block.
+   * {@link #releaseHeld}, and so are watchers registered meanwhile. Any thread; does not block.
    */
   public void invalidate() {
     lock.runAsStore(
@@ -247,9 +250,10 @@ public final class WatchHub implements AutoCloseable {
   /**
    * Releases the held watchers if {@code resume} succeeds, and returns its result.
    *
-   * @param isSameHistory whether they continue; otherwise they get {@link WatchSignal.Compacted}
-   * @param resume lets reads succeed again. It runs under the hub's lock, so that a watcher that is
-   *     registered after such a read is not held
+   * @param isSameHistory whether the watchers continue; otherwise they get {@link
+   *     WatchSignal.Compacted}
+   * @param resume lets reads succeed again. The action runs under the hub's lock, so that a watcher
+   *     that is registered after such a read is not held
    */
   public boolean releaseHeld(boolean isSameHistory, BooleanSupplier resume) {
     AtomicBoolean isResumed = new AtomicBoolean();
@@ -264,7 +268,7 @@ public final class WatchHub implements AutoCloseable {
     return isResumed.get();
   }
 
-  /** Continues at the end of a history that has replaced the invalidated one. */
+  /** Continues at the end of a history that has replaced the invalidated history. */
   public void rewind() {
     long revision = history.currentRevision();
     lock.runAsStore(() -> registry.rewind(revision));
@@ -280,8 +284,8 @@ public final class WatchHub implements AutoCloseable {
 
   /**
    * Ends every watcher and waits up to {@link ShutdownDrain#WAIT_MAX} for running listeners, unless
-   * it is called from a listener. Any thread. The closing thread delivers the final signals if no
-   * other thread does.
+   * the caller is a listener. Any thread. The closing thread delivers the final signals if no other
+   * thread does.
    */
   @Override
   public void close() {
@@ -292,7 +296,7 @@ public final class WatchHub implements AutoCloseable {
     }
   }
 
-  /** Whether the caller is inside a turn of a watcher, so that closing waits for it. */
+  /** Whether the caller is inside a turn of a watcher, so that closing waits for the caller. */
   public boolean isInsideListener() {
     return lanes.isInsideListener();
   }
@@ -308,7 +312,9 @@ public final class WatchHub implements AutoCloseable {
     lanes.dispatch();
   }
 
-  /** Makes {@code signal} the last one of {@code watcher}, unless it has one. */
+  /**
+   * Makes {@code signal} the last signal of {@code watcher}, unless the watcher is already ending.
+   */
   void end(HubWatcher watcher, WatchSignal signal) {
     lock.run(() -> registry.end(watcher, signal));
     lanes.dispatch();
@@ -316,7 +322,8 @@ public final class WatchHub implements AutoCloseable {
 
   /**
    * Called after the last call of {@code watcher} has returned. Takes the lock only while closing,
-   * because a thread waiting for it here would be counted as blocked by a listener and replaced.
+   * because a thread waiting for the lock here would be counted as blocked by a listener and
+   * replaced.
    */
   void forget(HubWatcher watcher) {
     if (watcher.task().progressIntervalNanos() > 0) {

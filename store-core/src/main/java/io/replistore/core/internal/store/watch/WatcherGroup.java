@@ -11,8 +11,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The synced watchers of one range. They share the work for a commit: events are matched once for
- * the group, and there is one signal for each filter. Guarded by the hub's lock.
+ * The synced watchers of one range. These watchers share the work for a commit: events are matched
+ * once for the group, and there is one signal for each filter. Guarded by the hub's lock.
  */
 final class WatcherGroup {
   private final Set<HubWatcher> watchers = new LinkedHashSet<>();
@@ -24,7 +24,7 @@ final class WatcherGroup {
     return watchers;
   }
 
-  /** Adds an event to the group. Returns true if it is the first of its commit. */
+  /** Adds an event to the group. Returns true for the group's first event of a commit. */
   boolean match(CommitEvent event) {
     matched.add(event);
     event.isMatched = true;

@@ -110,7 +110,8 @@ final class WatcherIndex {
 
     /** Removes {@code watcher}; does nothing if it is not there. */
     void remove(HubWatcher watcher) {
-      // It may be in either place, because there may have been too many lengths when it was added.
+      // The watcher may be in either place, because there may have been too many lengths at its
+      // registration.
       remove(withoutStem, watcher);
       KeyRange range = watcher.range();
       OneLength same = find(stemLength(range));

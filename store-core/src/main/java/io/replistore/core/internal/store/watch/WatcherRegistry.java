@@ -15,8 +15,8 @@ import java.util.stream.LongStream;
 
 /**
  * All watchers, synced or not. Changes the state of a watcher after a commit, after a jump of the
- * history, or when it has caught up. Guarded by the hub's lock, except for methods marked "Any
- * thread".
+ * history, or when the watcher has caught up. Guarded by the hub's lock, except for methods marked
+ * "Any thread".
  */
 final class WatcherRegistry {
   /**
@@ -25,8 +25,8 @@ final class WatcherRegistry {
    */
   private final Set<HubWatcher> watchers = Collections.synchronizedSet(new LinkedHashSet<>());
 
-  // Watchers that are not ending are also in one of these: synced ones in the index, parked ones in
-  // "parked".
+  // Watchers that are not ending are also in one of these: synced watchers in the index, parked
+  // watchers in "parked".
   private final WatcherIndex index = new WatcherIndex();
   private final ParkedWatchers parked = new ParkedWatchers();
   private final RecentEvents recent;
@@ -76,18 +76,18 @@ final class WatcherRegistry {
 
   /**
    * The newest revision that synced watchers have been offered, possibly only in part. Any other
-   * watcher that needs it must read it from the history.
+   * watcher must read that revision from the history.
    */
   long newest() {
     return Math.max(head, offered);
   }
 
-  /** The start of a watcher that names none. It excludes what a reopened member replays. */
+  /** The start of a watcher that names none. The start excludes what a reopened member replays. */
   long startAfter(long current) {
     return Math.max(current, newestBeforeHold) + 1;
   }
 
-  /** How many watchers there are, including those that are ending. Any thread. */
+  /** How many watchers there are, including ending watchers. Any thread. */
   int size() {
     return watchers.size();
   }
@@ -99,7 +99,10 @@ final class WatcherRegistry {
         .filter(revisions -> revisions > 0);
   }
 
-  /** Adds {@code watcher} where it belongs when {@code current} is the newest revision. */
+  /**
+   * Adds {@code watcher} in the sync state that its start requires when {@code current} is the
+   * newest revision.
+   */
   void add(HubWatcher watcher, long current) {
     watchers.add(watcher);
     count(watcher, 1);
@@ -114,7 +117,7 @@ final class WatcherRegistry {
     }
   }
 
-  /** Offers a commit to the synced watchers, and moves the head to it. */
+  /** Offers a commit to the synced watchers, and moves the head to the commit's revision. */
   void onCommit(long revision, List<Event> events) {
     if (revision <= head) {
       return;
@@ -159,7 +162,7 @@ final class WatcherRegistry {
 
   /**
    * Makes watchers whose queued events are too old reread them from the history later. A stalled
-   * client therefore cannot exhaust the heap, however many watches it has.
+   * client therefore cannot exhaust the heap, regardless of its number of watches.
    */
   private void dropOldEvents(long revision) {
     long old = recent.endCommit(revision);
@@ -218,7 +221,7 @@ final class WatcherRegistry {
 
   /**
    * Moves the head. Must be called after all offers, because a reader of the head assumes that all
-   * synced watchers have their events up to it.
+   * synced watchers have their events up to the head.
    */
   void moveHead(long revision) {
     head = revision;
@@ -238,7 +241,7 @@ final class WatcherRegistry {
 
   /**
    * If {@code readable} is above the head, defers the progress request of {@code watcher} to the
-   * next commit, which delivers that revision. Returns false if it can be served now.
+   * next commit, which delivers that revision. Returns false if the request can be served now.
    */
   boolean queryWithNextCommit(HubWatcher watcher, long readable) {
     if (readable <= head) {
@@ -248,7 +251,7 @@ final class WatcherRegistry {
     return true;
   }
 
-  /** Makes {@code watcher} synced if it has read all events up to the head. */
+  /** Makes {@code watcher} synced, provided that the watcher has read all events up to the head. */
   void syncIfCaughtUp(HubWatcher watcher) {
     if (watcher.next() > newest() && !watcher.isEnding() && !watcher.isHeld()) {
       sync(watcher);
@@ -260,7 +263,7 @@ final class WatcherRegistry {
     watcher.becomeSynced(head);
   }
 
-  /** Ends each watcher with a signal from {@code last}, unless it is already ending. */
+  /** Ends each watcher that is not ending yet with a signal from {@code last}. */
   void endAll(Supplier<? extends WatchSignal> last) {
     List.copyOf(watchers).forEach(watcher -> end(watcher, last.get()));
   }
@@ -290,7 +293,9 @@ final class WatcherRegistry {
     }
   }
 
-  /** Serves new watchers again. Held ones continue if {@code isSameHistory}, and otherwise end. */
+  /**
+   * Serves new watchers again. Held watchers continue if {@code isSameHistory}, and otherwise end.
+   */
   void release(boolean isSameHistory) {
     isHolding = false;
     newestBeforeHold = 0;
@@ -320,7 +325,9 @@ final class WatcherRegistry {
     offered = revision;
   }
 
-  /** Makes {@code last} the last signal of {@code watcher}, unless it has one. */
+  /**
+   * Makes {@code last} the last signal of {@code watcher}, unless the watcher is already ending.
+   */
   void end(HubWatcher watcher, WatchSignal last) {
     if (watcher.beginEnd(last)) {
       index.remove(watcher);
@@ -338,7 +345,7 @@ final class WatcherRegistry {
 
   /** Removes {@code watcher} after its last call has returned. Any thread. */
   void remove(HubWatcher watcher) {
-    synchronized (watchers) { // a thread that sees it ended must not find it counted
+    synchronized (watchers) { // An ended watcher must never be seen in the count.
       watcher.markEnded();
       watchers.remove(watcher);
     }
@@ -359,7 +366,7 @@ final class WatcherRegistry {
       byStart.computeIfAbsent(start, key -> new LinkedHashSet<>()).add(watcher);
     }
 
-    /** Removes {@code watcher}; does nothing if it is not there. */
+    /** Removes {@code watcher}; does nothing if the watcher is not parked. */
     void remove(HubWatcher watcher, long start) {
       Set<HubWatcher> same = byStart.get(start);
       if (same != null && same.remove(watcher) && same.isEmpty()) {

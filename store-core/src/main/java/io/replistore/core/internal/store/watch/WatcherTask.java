@@ -33,7 +33,7 @@ final class WatcherTask implements CallTracker.Caller {
    */
   private static final int PAGE_EVENTS_MAX = 512;
 
-  /** The longest interval, so that adding it to a time cannot overflow. */
+  /** The longest interval, so that a deadline cannot overflow. */
   private static final Duration INTERVAL_MAX = Duration.ofDays(365);
 
   private static final Logger log = LoggerFactory.getLogger(WatcherTask.class);
@@ -174,7 +174,7 @@ final class WatcherTask implements CallTracker.Caller {
       return;
     } catch (RuntimeException | Error e) {
       // Errors too, such as OutOfMemoryError, because a watcher must never end without a last
-      // signal. A held watcher gets one when the damage that it has hit is repaired.
+      // signal. A held watcher gets its last signal when the damage is repaired.
       if (!watcher.isHeld()) {
         hub.end(watcher, new Closed(StoreException.unexpected("the history cannot be read", e)));
       }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class BatchChanges {
   private static final long BYTES_MAX = 2L << 20;
 
-  /** A change, and its new version with the value if the index has that inline. */
+  /** A change, and its new version with the value if the index has the value inline. */
   record Listed(KeyChange change, @Nullable IndexEntry indexed) {}
 
   private final List<Listed> listed = new ArrayList<>();

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Iterates over the newest versions in a snapshot, and reports what it has passed as spans. */
+/** Iterates over the newest versions in a snapshot, and reports the keys passed so far as spans. */
 final class CacheFillingCursor implements EntryCursor {
   /** Filling ends after this many keys that the caller has only counted. */
   private static final int COUNTED_MAX = 512;
@@ -26,13 +26,13 @@ final class CacheFillingCursor implements EntryCursor {
   /** The part of the range that is not reported yet; empty once filling has ended. */
   private KeyRange rest;
 
-  /** The keys in that part so far, including the current one. */
+  /** The keys in that part so far, including the current key. */
   private final List<Found> passed = new ArrayList<>();
 
   private @Nullable Found current;
   private int counted;
 
-  /** Creates a cursor. {@code sink} takes a span, and returns whether it accepts more. */
+  /** Creates a cursor. {@code sink} takes a span, and returns whether more spans are wanted. */
   CacheFillingCursor(
       StorageSnapshot snapshot, KeyRange range, Direction direction, Predicate<CachedRange> sink) {
     this.direction = direction;
@@ -42,7 +42,7 @@ final class CacheFillingCursor implements EntryCursor {
     try {
       arrive();
     } catch (RuntimeException | Error e) {
-      stored.close(); // The caller cannot close it.
+      stored.close(); // The caller cannot close the stored cursor.
       throw e;
     }
   }

@@ -110,7 +110,9 @@ final class CachedRange {
     return low;
   }
 
-  /** A copy in which the covered {@code key} has the version {@code entry}; null deletes it. */
+  /**
+   * A copy in which the covered {@code key} has the version {@code entry}; null deletes the key.
+   */
   CachedRange with(Bytes key, @Nullable IndexEntry entry) {
     int at = indexOf(key);
     boolean isThere = at < keys.length && keys[at].key().equals(key);
@@ -153,7 +155,7 @@ final class CachedRange {
     return new CachedRange(Bounds.between(from, to), within, used);
   }
 
-  /** Joins this span with {@code next}, which starts where this one ends. */
+  /** Joins this span with {@code next}, which starts where this span ends. */
   CachedRange followedBy(CachedRange next) {
     Found[] both = Arrays.copyOf(keys, keys.length + next.keys.length);
     System.arraycopy(next.keys, 0, both, keys.length, next.keys.length);

@@ -14,10 +14,13 @@ final class CachedRangeCursor implements EntryCursor {
   private final Direction direction;
   private final Function<KeyRange, EntryCursor> gaps;
 
-  /** The current part if it is a span. Its exact type lets the calls for each key be inlined. */
+  /**
+   * The cursor of the current part, if that part is a span. The exact type lets the calls for each
+   * key be inlined.
+   */
   private CachedRange.@Nullable Cursor cached;
 
-  /** The current part if it is a gap. */
+  /** The cursor of the current part, if that part is a gap. */
   private EntryCursor stored = EntryCursor.NONE;
 
   /** What follows the current part. */

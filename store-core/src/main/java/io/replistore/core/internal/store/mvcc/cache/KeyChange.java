@@ -8,7 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A put or delete of one key. It links to the change before it, as long as that is remembered. */
+/**
+ * A put or delete of one key. Each change links to the preceding change, as long as the cache
+ * remembers that change.
+ */
 public final class KeyChange {
   /** Longer values are dropped, so that they do not displace other changes. */
   private static final int VALUE_BYTES_MAX = 256;
@@ -35,7 +38,7 @@ public final class KeyChange {
     return entry == null || isComplete(entry) ? entry : entry.withoutValue();
   }
 
-  /** Whether a change holds {@code entry} as the writer has passed it. */
+  /** Whether a change holds {@code entry} as the writer has passed the entry. */
   static boolean isComplete(IndexEntry entry) {
     return entry.valueLength() <= VALUE_BYTES_MAX;
   }
@@ -58,7 +61,7 @@ public final class KeyChange {
     return after;
   }
 
-  /** 1 if the key was created, -1 if it was deleted, and otherwise 0. */
+  /** 1 if the key was created, -1 if the key was deleted, and otherwise 0. */
   public int addedKeys() {
     return (after == null ? 0 : 1) - (before == null ? 0 : 1);
   }
@@ -77,7 +80,7 @@ public final class KeyChange {
   }
 
   /**
-   * The changes in {@code range} after revision {@code since} and up to this one, newest first;
+   * The changes in {@code range} after revision {@code since} and up to this change, newest first;
    * null if some are forgotten.
    */
   @Nullable List<KeyChange> backTo(long since, KeyRange range) {

@@ -19,9 +19,10 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A size-bounded cache of repeatedly read ranges, and of the most recent changes. It holds spans,
- * each with all keys between two bounds. A scan of a span needs nothing from the storage, where it
- * would step over a tombstone for each key that was deleted since the files were last merged.
+ * A size-bounded cache of repeatedly read ranges, and of the most recent changes. The cache holds
+ * spans, each with all keys between two bounds. A scan of a span needs nothing from the storage,
+ * where the scan would step over a tombstone for each key that was deleted since the files were
+ * last merged.
  *
  * <pre>
  * ["a", "d") is read for the second time: there is a span with its keys, even if it has none
@@ -31,12 +32,12 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p><b>Invariant.</b> All spans of a {@link State} are as of its newest change. The apply thread
- * updates the state <em>before</em> it publishes a revision, so it is never older than a view. A
- * reader undoes the changes after the revision that it reads, and applies them to the spans that it
- * adds. Thread-safe.
+ * updates the state <em>before</em> publishing a revision, so the state is never older than a view.
+ * A reader undoes the changes after its own revision, and applies those changes to a span before
+ * adding the span. Thread-safe.
  */
 public final class RangeCache {
-  /** Changing a key copies the span it is in. Writes may grow a span to twice this size. */
+  /** Changing a key copies the key's span. Writes may grow a span to twice this size. */
   static final int SPAN_KEYS_MAX = 128;
 
   /** One scan may fill at most 1/{@code WALK_PART} of the cache. */
@@ -89,7 +90,7 @@ public final class RangeCache {
   }
 
   /**
-   * The changes in {@code range} after {@code revision}, newest first, including those that are
+   * The changes in {@code range} after {@code revision}, newest first, including changes that are
    * about to be published; null if some are forgotten.
    */
   public @Nullable List<KeyChange> changesAfter(long revision, KeyRange range) {
@@ -142,8 +143,8 @@ public final class RangeCache {
     }
 
     EntryCursor open(KeyRange gap) {
-      // The pages of a repeated stream start at other keys each time, but within the last one's
-      // span.
+      // The pages of a repeated stream start at other keys each time, but within the previous
+      // page's span.
       if (isFirst && (followsSpan(gap) || isRepeated(range.start()))) {
         bytesLeft = bytesMax / WALK_PART;
       }
@@ -174,7 +175,7 @@ public final class RangeCache {
 
   /** Adds the result of a scan at {@code revision}, unless the changes since are forgotten. */
   private void add(CachedRange span, long revision) {
-    // A slow scan has missed many changes. Apply must not wait while it catches up with those.
+    // A slow scan has missed many changes. Apply must not wait while the scan catches up with them.
     State seen = state;
     List<KeyChange> missed = seen.changesAfter(revision, span.range());
     if (missed == null) {

@@ -19,15 +19,15 @@ import org.slf4j.LoggerFactory;
  * apply thread keeps them current.
  *
  * <p><b>Invariant.</b> An entry is never older than the newest published version of its key,
- * because the apply thread updates the cache <em>before</em> it publishes a revision. An entry may
- * therefore be newer than a reader's revision R. The reader may use it if its modRevision is at
- * most R, and must ignore it otherwise.
+ * because the apply thread updates the cache <em>before</em> publishing a revision. An entry may
+ * therefore be newer than a reader's revision R. The reader may use an entry whose modRevision is
+ * at most R, and must ignore any other.
  *
  * <p><b>Filling the cache.</b> A reader at R could insert a stale version if the key changed after
- * it was read. To prevent this, keys are divided into stripes. Each change first marks its key's
- * stripe with its revision, and a reader inserts only if the mark is not above R. Most changed keys
- * are not cached; such a change costs only one lookup, unless a reader is filling the same stripe
- * at that moment.
+ * the read. To prevent such an insert, keys are divided into stripes. Each change first marks its
+ * key's stripe with its revision, and a reader inserts only if the mark is not above R. Most
+ * changed keys are not cached; such a change costs only one lookup, unless a reader is filling the
+ * same stripe at that moment.
  */
 public final class ReadCache {
   private static final Logger log = LoggerFactory.getLogger(ReadCache.class);
@@ -82,8 +82,8 @@ public final class ReadCache {
   }
 
   /**
-   * The newest version of {@code key}, if it is cached and not newer than {@code revision};
-   * otherwise null.
+   * The newest version of {@code key}, if that version is cached and not newer than {@code
+   * revision}; otherwise null.
    */
   public @Nullable KeyValue get(Bytes key, long revision) {
     KeyValue newest = created == null ? null : created.getIfPresent(key);

@@ -24,7 +24,7 @@ final class SpanTree extends AvlTree<Bytes, SpanTree> {
     return tree == null ? 0 : tree.bytes;
   }
 
-  /** The span that covers {@code key}, or else the first one above it. */
+  /** The span that covers {@code key}, or else the first span above the key. */
   static @Nullable CachedRange firstFrom(@Nullable SpanTree tree, Bytes key) {
     CachedRange found = null;
     for (SpanTree node = tree; node != null; ) {

@@ -7,7 +7,7 @@ import io.replistore.core.internal.store.codec.IndexEntry;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Edits a {@link SpanTree}: splits large spans, joins small ones, and evicts. Not thread-safe. */
+/** Edits a {@link SpanTree}: splits large spans, joins small spans, and evicts. Not thread-safe. */
 final class Spans {
   private final long bytesMax;
   private @Nullable SpanTree tree;

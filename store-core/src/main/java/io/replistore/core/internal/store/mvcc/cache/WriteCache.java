@@ -7,11 +7,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A size-bounded cache of what a write needs to know about a key: the metadata of its newest
- * version, or that it does not exist. It covers recently changed or looked-up keys and holds no
- * values. Confined to the apply thread.
+ * version, or that the key does not exist. The cache covers recently changed or looked-up keys and
+ * holds no values. Confined to the apply thread.
  *
- * <p>Negative entries are as valuable as positive ones: creating a key looks it up several times,
- * locks and queues reuse the same keys, and a miss in RocksDB is slower than a hit.
+ * <p>Negative entries are as valuable as positive entries: creating a key looks the key up several
+ * times, locks and queues reuse the same keys, and a miss in RocksDB is slower than a hit.
  *
  * <p>The cache is 4-way set-associative; a full set evicts the least recently changed key. Versions
  * are stored as longs, because references from old to young objects are expensive for the garbage
@@ -66,7 +66,7 @@ public final class WriteCache {
     }
   }
 
-  /** Remembers that {@code key} does not exist at {@code revision}, the newest one. */
+  /** Remembers that {@code key} does not exist at {@code revision}, the newest revision. */
   public void putAbsent(Bytes key, long revision) {
     int slot = slotFor(key);
     if (slot >= 0) {
@@ -114,7 +114,7 @@ public final class WriteCache {
     }
   }
 
-  /** The slot of {@code key}; negative if it has none. */
+  /** The slot of {@code key}; negative if the key has none. */
   private int find(Bytes key) {
     if (keys.length == 0) {
       return -1;

@@ -15,16 +15,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Remembers the newest outcomes of commands, so that duplicate commands are detected. Outcomes are
- * added in the order of the log, and the oldest ones are removed when there are too many. So the
- * content only depends on the log, and not on how its entries were combined into batches.
+ * added in the order of the log, and the oldest outcomes are removed when there are too many. So
+ * the content only depends on the log, and not on how its entries were combined into batches.
  *
  * <p>An outcome takes 80 bytes on the heap and about 50 bytes in the storage. The outcomes of a
  * batch are written as one record, in the same commit as the changes. Confined to the apply thread.
  */
 public final class OutcomeTable {
   /**
-   * How many outcomes are remembered. This cannot be configured, because it must be the same on all
-   * members.
+   * How many outcomes are remembered. The number cannot be configured, because all members must
+   * agree on the outcome of a duplicate.
    */
   public static final int OUTCOMES_MAX = 65_536;
 
@@ -64,8 +64,8 @@ public final class OutcomeTable {
       for (; iterator.isValid(); iterator.next()) {
         records.add(OutcomesCodec.index(iterator.key()));
         Outcomes record = OutcomesCodec.decode(iterator.value());
-        // The oldest record may contain outcomes that were already evicted. Adding the later ones
-        // evicts them again.
+        // The oldest record may contain outcomes that were already evicted. Adding the later
+        // outcomes evicts them again.
         record.outcomes().forEach(outcomes::add);
         forgottenIndex = record.forgottenIndex();
         newest = record.outcomes();
@@ -73,7 +73,7 @@ public final class OutcomeTable {
     }
   }
 
-  /** The outcome of the command {@code id}, or null if it is not remembered. */
+  /** The outcome of the command {@code id}, or null if the command is not remembered. */
   public @Nullable RememberedOutcome get(RememberedOutcome.Id id) {
     return outcomes.get(id);
   }
@@ -109,8 +109,8 @@ public final class OutcomeTable {
     byte[] record = OutcomesCodec.encode(new Outcomes(forgottenIndex, newest));
     writer.atCommit(batch -> batch.put(Table.META, OutcomesCodec.key(last), record));
     unwritten.clear();
-    // An entry can have many outcomes. If the newest evicted one is among them, others may still be
-    // remembered.
+    // An entry can have many outcomes. If the newest evicted outcome is among them, the entry's
+    // later outcomes may still be remembered.
     for (Long oldest = records.peek();
         oldest != null && oldest < forgottenIndex;
         oldest = records.peek()) {

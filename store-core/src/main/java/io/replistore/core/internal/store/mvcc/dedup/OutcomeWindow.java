@@ -5,8 +5,8 @@ import io.replistore.core.internal.store.codec.RememberedOutcome.Kind;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A hash table of the newest outcomes in a ring buffer. It uses only primitive arrays, because this
- * many small, long-lived objects would burden the garbage collector.
+ * A hash table of the newest outcomes in a ring buffer. The table uses only primitive arrays,
+ * because this many small, long-lived objects would burden the garbage collector.
  */
 final class OutcomeWindow {
   /** The number of outcomes per page. Pages are allocated on demand. */
@@ -21,8 +21,8 @@ final class OutcomeWindow {
   private final long[][] pages;
 
   /**
-   * For each hash, the number of the newest outcome with it. Outcomes are numbered from one; zero
-   * is none.
+   * For each hash, the number of the newest outcome with that hash. Outcomes are numbered from one;
+   * zero is none.
    */
   private long[] newest = new long[1];
 
@@ -51,9 +51,9 @@ final class OutcomeWindow {
   }
 
   /**
-   * Adds an outcome, and removes the oldest one if there are too many.
+   * Adds an outcome, and removes the oldest outcome if there are too many.
    *
-   * @return the log index of the one that was removed; 0 if none was
+   * @return the log index of the outcome that was removed; 0 if none was
    */
   long add(RememberedOutcome outcome) {
     if (size == older.length && size < sizeMax) {

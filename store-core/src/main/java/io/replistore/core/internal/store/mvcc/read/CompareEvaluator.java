@@ -22,8 +22,8 @@ public final class CompareEvaluator {
   }
 
   /**
-   * Whether {@code compare} holds for every key in its range; if there is no key, it is evaluated
-   * as for a key that does not exist.
+   * Whether {@code compare} holds for every key in its range; if there is no key, the compare is
+   * evaluated as for a key that does not exist.
    */
   private static boolean holds(KeyReader reader, Compare compare) {
     KeyRange range = compare.range();

@@ -41,7 +41,7 @@ public interface EntryCursor extends AutoCloseable {
 
   Bytes key();
 
-  /** The version of that key. */
+  /** The version of the current key. */
   IndexEntry entry();
 
   @Override

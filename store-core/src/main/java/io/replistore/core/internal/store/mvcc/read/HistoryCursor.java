@@ -11,8 +11,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Iterates over the keys as they were at a past revision. For each key it finds the newest version
- * at or below that revision, and skips keys that did not exist then.
+ * Iterates over the keys as they were at a past revision. For each key, the cursor finds the newest
+ * version at or below that revision, and skips keys that did not exist then.
  */
 final class HistoryCursor implements EntryCursor {
   /** Most keys have few versions, and this many steps are cheaper than a seek. */
@@ -31,7 +31,7 @@ final class HistoryCursor implements EntryCursor {
     try {
       settle();
     } catch (RuntimeException | Error e) {
-      iterator.close(); // The caller cannot close it, and it would keep the database open.
+      iterator.close(); // The caller cannot close the iterator, which would keep the database open.
       throw e;
     }
   }

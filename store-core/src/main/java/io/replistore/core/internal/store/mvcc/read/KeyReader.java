@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Reads keys in one state of the store, at its newest revision or at an earlier one. */
+/** Reads keys in one state of the store, at its newest revision or at an earlier revision. */
 public abstract class KeyReader {
   public KeyReader() {}
 
@@ -29,7 +29,7 @@ public abstract class KeyReader {
   /** The oldest revision that can be read; -1 if never compacted. */
   public abstract long compactRevision();
 
-  /** The newest version of {@code key}, or null if it does not exist. */
+  /** The newest version of {@code key}, or null if the key does not exist. */
   public abstract @Nullable IndexEntry latest(Bytes key);
 
   /**
@@ -61,7 +61,7 @@ public abstract class KeyReader {
     return RecordCodec.value(record);
   }
 
-  /** The newest version of {@code key} with its value, or null if it does not exist. */
+  /** The newest version of {@code key} with its value, or null if the key does not exist. */
   public @Nullable KeyValue keyValue(Bytes key) {
     IndexEntry entry = latest(key);
     return entry == null ? null : entry.toKeyValue(key, value(key, entry));
@@ -108,7 +108,7 @@ public abstract class KeyReader {
     return found.entry().toKeyValue(found.key(), value(found.key(), found.entry()));
   }
 
-  /** The version of {@code key} at {@code at} with its value, or null if it did not exist. */
+  /** The version of {@code key} at {@code at} with its value, or null if the key did not exist. */
   public @Nullable KeyValue keyValueAt(Bytes key, long at) {
     IndexEntry entry = entryAt(key, at);
     return entry == null ? null : entry.toKeyValue(key, value(key, entry));
@@ -151,7 +151,7 @@ public abstract class KeyReader {
   /**
    * The number of keys in {@code range} at {@code at}.
    *
-   * @param walk counts them
+   * @param walk counts the keys by scanning
    */
   public long count(KeyRange range, long at, LongSupplier walk) {
     return walk.getAsLong();
@@ -160,8 +160,8 @@ public abstract class KeyReader {
   /**
    * Checks that {@code at} can be read.
    *
-   * @throws CompactedException if it is below the compact revision
-   * @throws FutureRevisionException if it is above the newest revision
+   * @throws CompactedException if the revision is below the compact revision
+   * @throws FutureRevisionException if the revision is above the newest revision
    */
   public void checkReadable(long at) {
     checkReadable(at, compactRevision(), revision());

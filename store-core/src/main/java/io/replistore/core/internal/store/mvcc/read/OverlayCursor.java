@@ -36,7 +36,7 @@ public final class OverlayCursor implements EntryCursor {
       this.change = nextChange();
       settle();
     } catch (RuntimeException | Error e) {
-      stored.close(); // The caller cannot close it.
+      stored.close(); // The caller cannot close the stored cursor.
       throw e;
     }
   }

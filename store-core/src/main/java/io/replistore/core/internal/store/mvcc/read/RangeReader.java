@@ -17,15 +17,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a range: filters, sorts, applies the limit, and counts. In key order, ascending or
- * descending, it stops at the limit. For any other order, it scans the range and keeps the best
- * entries so far. Every entry that is held in memory is counted, and the read fails when they
- * exceed the response size limit.
+ * descending, the reader stops at the limit. For any other order, the reader scans the range and
+ * keeps the best entries so far. Every entry that is held in memory is counted, and the read fails
+ * when the entries exceed the response size limit.
  */
 public final class RangeReader {
   private RangeReader() {}
 
   /**
-   * Reads {@code range} at the revision in the options, or at the newest one if they have none.
+   * Reads {@code range} at the revision in the options, or at the newest revision if the options
+   * name none.
    *
    * @throws io.replistore.api.error.CompactedException if that revision is compacted
    * @throws io.replistore.api.error.FutureRevisionException if that revision does not exist yet

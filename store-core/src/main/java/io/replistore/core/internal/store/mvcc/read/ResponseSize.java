@@ -11,12 +11,12 @@ import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 
 /**
- * Sums the size of the entries in one response and throws as soon as it exceeds the limit. A
+ * Sums the size of the entries in one response and throws as soon as the sum exceeds the limit. A
  * response with a single entry is always allowed, so that every key that can be put can also be
  * read. Not thread-safe.
  *
- * <p>Only the value lengths are needed, and those are in the index. A response can therefore be
- * measured before any value is read, and every member gets the same result whether or not it builds
+ * <p>Only the value lengths are needed, and the index has them. A response can therefore be
+ * measured before any value is read, and every member gets the same result even without building
  * the response.
  */
 public final class ResponseSize {
@@ -35,7 +35,8 @@ public final class ResponseSize {
   /**
    * A meter for a response that shares a memory budget with others.
    *
-   * @param space called with the new size before the response grows; may throw to reject it
+   * @param space called with the new size before the response grows; may throw to reject the
+   *     response
    */
   public ResponseSize(long bytesMax, LongConsumer space) {
     this.bytesMax = bytesMax;
@@ -70,9 +71,9 @@ public final class ResponseSize {
 
   /**
    * Adds the entries that a read of {@code range} would have to hold in memory, without reading any
-   * value unless it sorts by them.
+   * value unless the read sorts by value.
    *
-   * @param counts selects the keys to add; the others are ignored, also for the limit of the read
+   * @param counts selects the keys to add; other keys are ignored, also for the limit of the read
    */
   public void addRange(
       KeyReader reader, KeyRange range, RangeOptions options, Predicate<Bytes> counts) {

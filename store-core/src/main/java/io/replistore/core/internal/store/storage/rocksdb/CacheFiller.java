@@ -12,13 +12,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Limits the threads that fill the block cache. glibc keeps an evicted block in the arena of the
- * thread that has read it, so each thread that fills the cache can add the cache's size to the
- * resident memory.
+ * thread that has read the block, so each thread that fills the cache can add the cache's size to
+ * the resident memory.
  *
- * <p>The thread that has committed last fills the cache with its own reads. That is the apply
- * thread, or briefly the compactor, which only scans. Other threads only use the cache, and the
- * filler's thread repeats a sample of their gets and seeks. So the blocks that those need often are
- * cached even if nothing is written, above all the blocks of the indexes and filters.
+ * <p>The thread that has committed last fills the cache with its own reads. That thread is the
+ * apply thread, or briefly the compactor, which only scans. Other threads only use the cache, and
+ * the filler's thread repeats a sample of their gets and seeks. So the blocks that the other
+ * threads often need are cached even if nothing is written, above all the blocks of the indexes and
+ * filters.
  */
 final class CacheFiller {
   /** One in this many reads is repeated. */
@@ -36,7 +37,7 @@ final class CacheFiller {
 
   private volatile @Nullable Thread writer;
 
-  /** {@code fill} repeats a read so that it fills the cache. */
+  /** {@code fill} repeats a read in a way that fills the cache. */
   CacheFiller(BiConsumer<Table, byte[]> fill) {
     this.fill = fill;
     this.thread = DaemonThreadFactory.named("replistore-block-cache").newThread(this::run);
@@ -76,7 +77,7 @@ final class CacheFiller {
     }
   }
 
-  /** Stops the thread, and waits up to {@code timeout} for it to exit. */
+  /** Stops the thread, and waits up to {@code timeout} for the thread to exit. */
   void close(Duration timeout) {
     thread.interrupt();
     try {

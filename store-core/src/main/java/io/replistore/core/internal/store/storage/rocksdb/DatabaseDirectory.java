@@ -25,19 +25,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The locked directory of one storage. It contains the database and, during a restore, the new or
- * the old database as well. A crash leaves one of the following states, and the next {@link #open}
- * completes or rolls back the restore:
+ * The locked directory of one storage. The directory contains the database and, during a restore,
+ * the new or the old database as well. A crash leaves one of the following states, and the next
+ * {@link #open} completes or rolls back the restore:
  *
  * <pre>
  * db                 at rest
- * db db.new the new one is being built: it is deleted
+ * db db.new the new database is being built: db.new is deleted
  *     db.new db.old  between the two renames:      the second is done
- * db db.old the old one is being deleted: it is deleted
+ * db db.old the old database is being deleted: db.old is deleted
  * </pre>
  *
  * <p>Each rename is made durable before the next step, so no other state is possible. In addition,
- * {@code db.runs} holds files that were not yet ingested; the next {@link #open} deletes it.
+ * {@code db.runs} holds files that were not yet ingested; the next {@link #open} deletes that
+ * directory.
  */
 final class DatabaseDirectory implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(DatabaseDirectory.class);
@@ -78,7 +79,9 @@ final class DatabaseDirectory implements AutoCloseable {
     }
   }
 
-  /** RocksDB has its own lock, but it is inside the directory that a restore replaces. */
+  /**
+   * RocksDB has its own lock, but its lock file is inside the directory that a restore replaces.
+   */
   private static FileChannel lock(Path root) throws IOException {
     FileChannel channel =
         FileChannel.open(root.resolve("LOCK"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
@@ -126,7 +129,7 @@ final class DatabaseDirectory implements AutoCloseable {
     return next;
   }
 
-  /** A path for a table file that is not yet ingested. It is discarded after a crash. */
+  /** A path for a table file that is not yet ingested. The file is discarded after a crash. */
   Path newRunFile() throws IOException {
     Files.createDirectories(runs);
     return runs.resolve(UUID.randomUUID() + TABLE_FILE_SUFFIX);
@@ -141,7 +144,7 @@ final class DatabaseDirectory implements AutoCloseable {
       for (Path file : files) {
         FileRetries.SYSTEM.delete(file);
       }
-      Files.deleteIfExists(runs); // No retries: it may hold the files of another run.
+      Files.deleteIfExists(runs); // No retries: the directory may hold the files of another run.
     } catch (IOException e) {
       log.debug(
           "cannot delete temporary table files; will retry at the next start path={}", runs, e);
@@ -186,8 +189,8 @@ final class DatabaseDirectory implements AutoCloseable {
   }
 
   /**
-   * Verifies the block checksums of all table files in {@code directory}. This can take minutes, so
-   * it checks for interruption before each file.
+   * Verifies the block checksums of all table files in {@code directory}. The verification can take
+   * minutes, and so checks for interruption before each file.
    */
   static void verifyTables(Path directory) throws IOException, RocksDBException {
     try (Stream<Path> files = Files.list(directory);
@@ -208,7 +211,7 @@ final class DatabaseDirectory implements AutoCloseable {
     return file.toString().endsWith(TABLE_FILE_SUFFIX);
   }
 
-  /** Replaces the live database with the staged one. Neither may be open. */
+  /** Replaces the live database with the staged database. Neither may be open. */
   void swap() throws IOException {
     DurableFiles.syncTree(next);
     move(live, last);

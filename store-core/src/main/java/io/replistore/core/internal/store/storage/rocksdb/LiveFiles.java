@@ -13,15 +13,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds files that an open database needs for its next start, and that no longer exist. It opens
- * none of them, because on Windows that would keep RocksDB from replacing them. Not thread-safe.
+ * Finds files that an open database needs for its next start, and that no longer exist. The check
+ * opens no file, because on Windows RocksDB cannot replace an open file. Not thread-safe.
  */
 public final class LiveFiles {
   private static final String WAL_SUFFIX = ".log";
 
   private final Path directory;
 
-  /** RocksDB deletes a write-ahead file only after it has created one with a higher number. */
+  /** RocksDB deletes a write-ahead file only after creating a file with a higher number. */
   private long newestWal;
 
   public LiveFiles(Path directory) {

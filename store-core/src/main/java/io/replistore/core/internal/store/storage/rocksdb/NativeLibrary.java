@@ -26,9 +26,9 @@ import org.slf4j.LoggerFactory;
  * Loads RocksDB's native library, which must happen before any other use of RocksDB.
  *
  * <p>RocksDB's own loader works only once: after a failure, the next call blocks forever. And if
- * the file has a fixed name, a second class loader cannot load it while the first exists. So this
- * class prefers the {@link NativeLibraryCache}, and otherwise extracts the library into a unique
- * directory.
+ * the file has a fixed name, a second class loader cannot load the library while the first loader
+ * exists. So this class prefers the {@link NativeLibraryCache}, and otherwise extracts the library
+ * into a unique directory.
  */
 public final class NativeLibrary {
   private static final Logger log = LoggerFactory.getLogger(NativeLibrary.class);
@@ -44,7 +44,8 @@ public final class NativeLibrary {
   /**
    * Loads the library unless it is already loaded. After a failure, the next call retries.
    *
-   * @throws StorageException if the extraction directory is unusable; the message names it
+   * @throws StorageException if the extraction directory is unusable; the message names the
+   *     directory
    */
   public static synchronized void load() {
     if (!isLoaded) {
@@ -62,7 +63,7 @@ public final class NativeLibrary {
   private static void load(Path parent) {
     @Nullable Path own = null;
     // RocksDB may spawn a process to detect the C library. The JDK's process reaper thread outlives
-    // it and must not retain the application's class loader.
+    // that process and must not retain the application's class loader.
     Thread caller = Thread.currentThread();
     ClassLoader ofApplication = caller.getContextClassLoader();
     caller.setContextClassLoader(ClassLoader.getSystemClassLoader());
@@ -96,7 +97,8 @@ public final class NativeLibrary {
 
   /**
    * Spares RocksDB its detection of the C library, which runs a shell, {@code ldd} and {@code
-   * grep}, and leaves a thread behind. It has no setter, and a JVM cannot set its own environment.
+   * grep}, and leaves a thread behind. The detection's result has no setter, and a JVM cannot set
+   * its own environment.
    */
   private static void presetLibc() {
     if (!Environment.isUnix() || System.getenv("ROCKSDB_MUSL_LIBC") != null) {

@@ -35,7 +35,7 @@ final class NativeLibraryCache {
    *
    * @param scratch a private directory that this process has just created. Its owner identifies the
    *     user, who may have no name in a container. The cache is its sibling.
-   * @throws IOException if the cache is unusable, or other users could modify it
+   * @throws IOException if the cache is unusable, or other users could modify the cache
    */
   static Path directoryWith(URL library, String name, Path scratch) throws IOException {
     if (!(library.openConnection() instanceof JarURLConnection jar)) {
@@ -73,7 +73,8 @@ final class NativeLibraryCache {
         Files.createDirectory(directory);
       }
     } catch (FileAlreadyExistsException e) {
-      // The usual case. Anyone may have created it, so it is checked below.
+      // The usual case. Anyone may have created the directory, so its owner and mode are checked
+      // below.
     }
     if (!Files.isDirectory(directory, NOFOLLOW_LINKS)
         || !Files.getOwner(directory, NOFOLLOW_LINKS).equals(user)

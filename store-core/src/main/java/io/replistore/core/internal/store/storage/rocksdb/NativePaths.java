@@ -14,10 +14,10 @@ import java.util.List;
  * Spells paths so that RocksDB finds the same files as Java. Every path passed to RocksDB must come
  * from here.
  *
- * <p>RocksDB receives paths in JNI's modified UTF-8. That differs from the name on disk for
- * characters beyond U+FFFF, such as emoji, and for all non-ASCII characters if the locale is not
- * UTF-8. Windows converts the name back correctly. On Linux, such a directory is opened and reached
- * through {@code /proc/self/fd}, which needs no file that a cleanup job could delete.
+ * <p>RocksDB receives paths in JNI's modified UTF-8. That encoding differs from the name on disk
+ * for characters beyond U+FFFF, such as emoji, and for all non-ASCII characters if the locale is
+ * not UTF-8. Windows converts the name back correctly. On Linux, such a directory is opened and
+ * reached through {@code /proc/self/fd}, which needs no file that a cleanup job could delete.
  */
 public final class NativePaths {
   private static final Path PROCESS = Path.of("/proc/self");
@@ -112,7 +112,7 @@ public final class NativePaths {
       return Files.readAllLines(info).contains("pos:\t" + MARK)
           && Files.isSameFile(descriptor, directory);
     } catch (IOException e) {
-      return false; // Another thread has just closed it.
+      return false; // Another thread has just closed the descriptor.
     }
   }
 

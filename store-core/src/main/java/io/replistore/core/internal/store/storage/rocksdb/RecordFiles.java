@@ -19,8 +19,9 @@ import java.util.zip.CRC32C;
 
 /**
  * Verifies a database's write-ahead files and manifest before RocksDB reads them. RocksDB trusts a
- * record's header before it verifies the checksum: it loops forever on some damaged types, and
- * takes a damaged length near the end for an interrupted write, dropping the records behind it.
+ * record's header before verifying the checksum: its reader loops forever on some damaged types,
+ * and takes a damaged length near the end for an interrupted write, dropping the records that
+ * follow.
  *
  * <p>The files consist of 32 KiB blocks, and no record crosses a block boundary:
  *
@@ -57,7 +58,8 @@ public final class RecordFiles {
         try {
           damaged = damagedRecords(file);
         } catch (NoSuchFileException e) {
-          continue; // Another holder of the database has deleted it, and RocksDB reports that lock.
+          // Another holder of the database has deleted the file, and RocksDB reports that lock.
+          continue;
         }
         if (!damaged.isEmpty()) {
           throw new CorruptionException(

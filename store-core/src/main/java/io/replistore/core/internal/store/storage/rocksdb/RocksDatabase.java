@@ -32,7 +32,7 @@ import org.rocksdb.TableProperties;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
-/** An open database and its native memory, which is freed when the last user releases it. */
+/** An open database and its native memory, which is freed when the last reference is released. */
 final class RocksDatabase {
   private final RefCount uses;
   private final RocksDB db;
@@ -226,7 +226,7 @@ final class RocksDatabase {
     }
   }
 
-  /** Does nothing without a change, because each one writes a file. One thread at a time. */
+  /** Does nothing without a change, because each change writes a file. One thread at a time. */
   void pauseMerges(Table table, boolean pauses) throws RocksDBException {
     if (pauses ? paused.add(table) : paused.remove(table)) {
       db.setOptions(

@@ -13,7 +13,7 @@ final class RocksDbBatch implements StorageBatch {
   private final RocksDatabase database;
   private final SerializedBatch heapBatch;
 
-  /** Replaces {@link #heapBatch} at commit, or when an entry does not fit in it. */
+  /** Replaces {@link #heapBatch} at commit, or when an entry does not fit in the heap batch. */
   private @Nullable WriteBatch nativeBatch;
 
   private boolean closed;

@@ -46,7 +46,9 @@ public final class RocksDbFailures {
         : new StorageException("the storage failed: " + directory, e);
   }
 
-  /** Whether RocksDB has found wrong or missing data. A call that it rejects proves neither. */
+  /**
+   * Whether RocksDB has found wrong or missing data. A call that RocksDB rejects proves neither.
+   */
   private static boolean isDamage(Exception e) {
     return hasCode(e, Status.Code.Corruption)
         || hasCode(e, Status.Code.NotFound)
@@ -64,8 +66,8 @@ public final class RocksDbFailures {
   }
 
   /**
-   * Whether this is a disk failure. A missing file is not: it means the file was deleted. RocksDB
-   * has a subcode for that, but its Java API does not.
+   * Whether this is a disk failure. A missing file is no disk failure: the file was deleted.
+   * RocksDB has a subcode for a missing file, but its Java API does not.
    */
   private static boolean isDiskFailure(Exception e) {
     return hasCode(e, Status.Code.IOError)
@@ -75,7 +77,7 @@ public final class RocksDbFailures {
 
   /**
    * Whether a new file could not be created, as in a deleted directory. The open files are intact
-   * then, and may be the last copy of the data. RocksDB has no status code for that.
+   * then, and may be the last copy of the data. RocksDB has no status code for this failure.
    */
   private static boolean cannotCreateFile(Exception e) {
     return hasCode(e, Status.Code.IOError)
@@ -93,7 +95,7 @@ public final class RocksDbFailures {
         && message(e).contains("is not linked with the binary");
   }
 
-  /** Whether this or another process holds the lock. RocksDB has no status code for that. */
+  /** Whether this or another process holds the lock. RocksDB has no status code for a held lock. */
   private static boolean isLocked(Exception e) {
     String message = message(e);
     return hasCode(e, Status.Code.IOError)

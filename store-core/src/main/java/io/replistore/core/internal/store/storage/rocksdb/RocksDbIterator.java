@@ -33,8 +33,8 @@ final class RocksDbIterator implements StorageIterator {
   private final byte[] buffer = new byte[BUFFER_BYTES];
 
   /**
-   * The seek to the first key waits until that key is needed. It steps over all leading tombstones,
-   * which a caller that begins with its own seek would pay for each time it opens an iterator.
+   * The seek to the first key waits until that key is needed. That seek steps over all leading
+   * tombstones, which a caller that begins with its own seek would pay for with each new iterator.
    */
   private boolean isPositioned;
 
@@ -70,8 +70,8 @@ final class RocksDbIterator implements StorageIterator {
   }
 
   /**
-   * Sets RocksDB's upper bound. Without it, RocksDB could scan many tombstones beyond the bound
-   * while looking for the next live entry. In ascending order, the lower bound is enforced by
+   * Sets RocksDB's upper bound. Without the bound, RocksDB could scan many tombstones beyond the
+   * range while looking for the next live entry. In ascending order, the lower bound is enforced by
    * {@link #seek}, which is cheaper.
    */
   private ReadOptions bounded(ReadOptions unbounded) {

@@ -23,7 +23,7 @@ public record RocksDbOptions(
     boolean isOnSmallVolume) {
   /**
    * The table format of every database, including the Raft log's. Pinned so that a newer RocksDB
-   * keeps writing files that an older one can read.
+   * keeps writing files that an older RocksDB can read.
    */
   public static final int TABLE_FORMAT_VERSION = 5;
 

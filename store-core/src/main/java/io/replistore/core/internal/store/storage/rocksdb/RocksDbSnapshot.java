@@ -13,7 +13,10 @@ import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Snapshot;
 
-/** A RocksDB snapshot. Holds a database reference until it and all its iterators are closed. */
+/**
+ * A RocksDB snapshot. Holds a database reference until the snapshot and all its iterators are
+ * closed.
+ */
 final class RocksDbSnapshot implements StorageSnapshot {
   private final RefCount uses = new RefCount(this::free);
   private final Path directory;
@@ -49,7 +52,7 @@ final class RocksDbSnapshot implements StorageSnapshot {
           return null;
         }
         byte[] inMemory = value.getValue();
-        if (inMemory != null && inMemory.length > 0) { // empty if it has to be read from disk
+        if (inMemory != null && inMemory.length > 0) { // empty if the value is only on disk
           return inMemory;
         }
       }

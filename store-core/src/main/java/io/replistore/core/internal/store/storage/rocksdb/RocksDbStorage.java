@@ -24,10 +24,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Tables on disk in RocksDB: one column family per table, one write batch per commit, and no
- * write-ahead log, because the command log above this layer serves as one.
+ * write-ahead log, because the command log above this layer serves that purpose.
  *
- * <p>It should not be closed while reads are in progress, but doing so does not crash the process:
- * native memory is freed when the last reader finishes, and later calls throw {@link
+ * <p>The storage should not be closed while reads are in progress, but doing so does not crash the
+ * process: native memory is freed when the last reader finishes, and later calls throw {@link
  * StoreClosedException}.
  */
 public final class RocksDbStorage implements OrderedStorage {
@@ -42,7 +42,7 @@ public final class RocksDbStorage implements OrderedStorage {
   private final DatabaseDirectory directory;
   private final CacheFiller filler = new CacheFiller(this::fillCache);
 
-  /** Replaced by a restore. When it is closed, the storage is closed. */
+  /** Replaced by a restore. Closing this database closes the storage. */
   private volatile RocksDatabase database;
 
   private RocksDbStorage(
@@ -207,7 +207,7 @@ public final class RocksDbStorage implements OrderedStorage {
     }
   }
 
-  /** Opens the staged database once, to detect corruption while the old one still exists. */
+  /** Opens the staged database once, to detect corruption while the old database still exists. */
   private void checkStaged() throws RocksDBException {
     RocksDatabase.open(directory.next(), options, false).uses().close();
   }
@@ -239,7 +239,7 @@ public final class RocksDbStorage implements OrderedStorage {
     }
   }
 
-  /** The part of the files of {@code table} that is keys, if those compress as values do. */
+  /** The part of the files of {@code table} that is keys, if keys compress as values do. */
   public long keyBytes(Table table) {
     RocksDatabase current = acquire();
     try {
@@ -296,7 +296,7 @@ public final class RocksDbStorage implements OrderedStorage {
       return Optional.empty();
     }
     try {
-      // It has no write-ahead files to remember.
+      // This database has no write-ahead files to remember.
       RocksDB db = current.db();
       return new LiveFiles(directory.live())
           .findMissing(() -> db.getLiveFilesMetaData().stream().map(LiveFileMetaData::fileName));

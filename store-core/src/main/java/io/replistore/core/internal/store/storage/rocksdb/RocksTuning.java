@@ -33,7 +33,8 @@ final class RocksTuning {
   private static final double CACHE_HIGH_PRIORITY_RATIO = 0.5;
 
   /**
-   * The size of an index partition. It must hold many entries, and each can be as long as a key.
+   * The size of an index partition. A partition must hold many entries, and each can be as long as
+   * a key.
    */
   private static final long INDEX_PART_BYTES = 64 << 10;
 
@@ -86,10 +87,10 @@ final class RocksTuning {
         .setDbWriteBufferSize(options.writeBufferBytes())
         .setMaxBackgroundJobs(options.maxBackgroundJobs())
         .setMaxOpenFiles(options.maxOpenFiles())
-        // By default, opening starts 15 threads for each family, although it reads few files.
+        // By default, opening starts 15 threads for each family, although few files are read.
         .setMaxFileOpeningThreads(1)
         .setParanoidChecks(true)
-        // Do not flush when closing. The store flushes explicitly before it closes; tests that
+        // Do not flush when closing. The store flushes explicitly before closing; tests that
         // simulate a crash do not.
         .setAvoidFlushDuringShutdown(true)
         // There is one writer.
@@ -120,15 +121,15 @@ final class RocksTuning {
         .setTableFormatConfig(tableFormat)
         .setCompressionType(compression)
         .setDisableAutoCompactions(options.isOnSmallVolume())
-        // The limit across all tables triggers first; this one only must not be lower.
+        // The limit across all tables triggers first; this limit only must not be lower.
         .setWriteBufferSize(options.writeBufferBytes())
         .setMaxWriteBufferNumber(WRITE_BUFFER_COUNT_MAX)
         .setArenaBlockSize(ARENA_BLOCK_BYTES);
   }
 
   /**
-   * Options for a family whose new files are soon merged with older ones, and compressed then. On a
-   * small volume the merge may have to wait.
+   * Options for a family whose new files are soon merged with older files, and compressed then. On
+   * a small volume the merge may have to wait.
    */
   ColumnFamilyOptions merged() {
     List<CompressionType> levels = new ArrayList<>(Collections.nCopies(LEVELS, compression));
@@ -137,8 +138,8 @@ final class RocksTuning {
     }
     return ordered()
         .setCompressionPerLevel(levels)
-        // RocksDB's defaults suit a write buffer of 64 MiB. With a small one, each few MiB of new
-        // keys would rewrite 256 MiB.
+        // RocksDB's defaults suit a write buffer of 64 MiB. With a small buffer, each few MiB of
+        // new keys would rewrite 256 MiB.
         .setMaxBytesForLevelBase(4 * options.writeBufferBytes())
         .setTargetFileSizeBase(options.writeBufferBytes());
   }
@@ -170,8 +171,8 @@ final class RocksTuning {
         .setCacheIndexAndFilterBlocks(true)
         .setCacheIndexAndFilterBlocksWithHighPriority(true)
         .setPinL0FilterAndIndexBlocksInCache(true)
-        // Long keys make the index large. Unpartitioned, it may not fit in the cache and would be
-        // read and decompressed again on every lookup.
+        // Long keys make the index large. An unpartitioned index may not fit in the cache and would
+        // be read and decompressed again on every lookup.
         .setIndexType(IndexType.kTwoLevelIndexSearch)
 
         // The same holds for the filter of a file with millions of small entries.

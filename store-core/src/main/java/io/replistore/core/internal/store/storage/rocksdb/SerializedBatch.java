@@ -6,9 +6,9 @@ import java.util.Arrays;
 import org.rocksdb.WriteBatch;
 
 /**
- * A write batch built on the heap in RocksDB's own serialized form. It needs one native call in
- * total instead of one per entry; such a call costs more than writing a small entry to memory. Not
- * thread-safe.
+ * A write batch built on the heap in RocksDB's own serialized form. Such a batch needs one native
+ * call in total instead of one per entry; a native call costs more than writing a small entry to
+ * memory. Not thread-safe.
  *
  * <pre>
  * batch:  sequence(8), which RocksDB sets, count(4, little-endian), entries
@@ -17,7 +17,8 @@ import org.rocksdb.WriteBatch;
  * </pre>
  *
  * <p>Families and lengths are varints: groups of 7 bits, lowest first, with the high bit set if
- * another byte follows. RocksDB's write-ahead log uses the same form, so all versions accept it.
+ * another byte follows. RocksDB's write-ahead log uses the same form, so all versions accept the
+ * batch.
  */
 final class SerializedBatch {
   /** Larger batches are built in native memory. */
@@ -85,7 +86,7 @@ final class SerializedBatch {
     bytes[length++] = (byte) rest;
   }
 
-  /** The same batch in native memory. The caller closes it. */
+  /** The same batch in native memory. The caller closes the result. */
   WriteBatch toWriteBatch() {
     ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).putInt(COUNT_OFFSET, count);
     return new WriteBatch(Arrays.copyOf(bytes, length));
