@@ -139,9 +139,8 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
       protection = new DataProtection(config, base);
       closer.add(protection::close);
       requests =
-          new RequestServices(
-              context, state, base.leaseClock(), threads.completer(), threads.raft());
-      closer.add(base.leaseClock().follow(state, context.leadership(), requests.proposer()));
+          new RequestServices(context, state, base.lessor(), threads.completer(), threads.raft());
+      closer.add(base.lessor().follow(state, context.leadership(), requests.proposer()));
       metrics = new MemberMetrics(context, state, requests, snapshots, node, environment.network());
       space =
           new SpaceMonitor(

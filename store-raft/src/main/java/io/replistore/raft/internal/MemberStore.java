@@ -38,7 +38,7 @@ import io.replistore.raft.internal.control.recovery.Recovery;
 import io.replistore.raft.internal.control.repair.PeerReports;
 import io.replistore.raft.internal.control.repair.Supervisor;
 import io.replistore.raft.internal.control.view.ClusterView;
-import io.replistore.raft.internal.data.leader.LeaseClockSwitch;
+import io.replistore.raft.internal.data.leader.LessorLifecycle;
 import io.replistore.raft.internal.data.snapshot.SnapshotCounts;
 import io.replistore.raft.internal.data.space.UsualCapacity;
 import io.replistore.raft.internal.io.MemberEnvironment;
@@ -80,7 +80,7 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
   private final UsualCapacity capacity = new UsualCapacity();
   private final Lifecycle lifecycle;
   private final StoreThreads threads;
-  private final LeaseClockSwitch leaseClock;
+  private final LessorLifecycle lessor;
   private final LocalState state;
   private final Supervisor supervisor;
   private final ClusterView cluster;
@@ -130,10 +130,10 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
       sessions = RecordedSessions.of(config, disk.sessions(), threads.callbacks());
       raftThreads = newRaftThreads();
       addLimited(() -> raftThreads.close());
-      leaseClock = new LeaseClockSwitch(threads.ticker(), config);
+      lessor = new LessorLifecycle(threads.ticker(), config);
       state = openState();
       closer.add(this::closeState);
-      closer.add(leaseClock::close);
+      closer.add(lessor::close);
       config.tls().ifPresent(tls -> state.certificates().monitor("peer", tls::sslContext));
       config
           .tls()
@@ -218,7 +218,7 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
         settings.memory(),
         threads.ticker(),
         threads.ofState(),
-        leaseClock.listener(),
+        lessor.listener(),
         this);
   }
 
@@ -232,7 +232,7 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
             state,
             raftThreads,
             threads,
-            leaseClock,
+            lessor,
             attributes,
             lifecycle,
             capacity,

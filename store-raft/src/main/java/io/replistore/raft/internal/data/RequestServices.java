@@ -25,8 +25,8 @@ import io.replistore.raft.internal.common.leaderlease.LeadershipTransfer;
 import io.replistore.raft.internal.common.leaderlease.VoteGuard;
 import io.replistore.raft.internal.common.wire.CommitPoint;
 import io.replistore.raft.internal.data.leader.LeaderRequests;
-import io.replistore.raft.internal.data.leader.LeaseClockSwitch;
 import io.replistore.raft.internal.data.leader.LeaseLeader;
+import io.replistore.raft.internal.data.leader.LessorLifecycle;
 import io.replistore.raft.internal.data.propose.RaftProposer;
 import io.replistore.raft.internal.data.read.CommitAnnouncer;
 import io.replistore.raft.internal.data.read.RaftReadBarrier;
@@ -73,7 +73,7 @@ public final class RequestServices implements Proposer.WithIds, ReadBarrier, Lea
   public RequestServices(
       MemberContext context,
       LocalState state,
-      LeaseClockSwitch leaseClock,
+      LessorLifecycle lessor,
       Executor completer,
       Executor blocking) {
     RaftStoreConfig config = context.config();
@@ -89,7 +89,7 @@ public final class RequestServices implements Proposer.WithIds, ReadBarrier, Lea
         new RaftProposer(
             context,
             port,
-            leaseClock,
+            lessor,
             state.machine()::appliedIndex,
             new ReadYourWrites(state.self(), state.gate(), timing.ticker()));
 
@@ -109,7 +109,7 @@ public final class RequestServices implements Proposer.WithIds, ReadBarrier, Lea
     leases =
         new LeaseLeader(
             leadership,
-            leaseClock.authority(state, leadership, timing.retries()::soon),
+            lessor.authority(state, leadership, timing.retries()::soon),
             barrier,
             confirmations,
             leaderRequests,

@@ -45,11 +45,11 @@ public final class Lessor implements AutoCloseable {
   private final ReentrantLock lock = new ReentrantLock();
   private final LessorTimer timer;
   private final ProposalPump pump;
-  private final TermClock termClock;
+  private final ReplicatedClock replicatedClock;
 
   // A new one per promotion, so that late results from an earlier one are recognized.
   @GuardedBy("lock")
-  private @Nullable LeaseClock clock;
+  private @Nullable LeaderDeadlines deadlines;
 
   @GuardedBy("lock")
   private boolean closed;
@@ -68,7 +68,7 @@ public final class Lessor implements AutoCloseable {
             this::proposalsDueNanos,
             this::wake);
     this.pump = new ProposalPump(lock, this::nextProposal);
-    this.termClock = new TermClock(timer::nanos);
+    this.replicatedClock = new ReplicatedClock(timer::nanos);
   }
 
   /** Promotes with the proposals that were passed to the constructor. */
@@ -98,9 +98,9 @@ public final class Lessor implements AutoCloseable {
     if (extension.isNegative()) {
       throw new IllegalArgumentException("extension must not be negative");
     }
-    LeaseClock promoted = new LeaseClock(options, proposals, extension, timer.nanos());
+    LeaderDeadlines promoted = new LeaderDeadlines(options, proposals, extension, timer.nanos());
     leases.accept(promoted::inherit);
-    replaceClock(promoted);
+    replaceDeadlines(promoted);
   }
 
   /**
@@ -111,8 +111,8 @@ public final class Lessor implements AutoCloseable {
    *     commits that an earlier leader has waited for, and lets waiting renewals arrive
    */
   public void startClock(long term, Schedule stored, Duration pause) {
-    termClock.start(term, stored.nanos(), stored.leases() == 0 ? 0 : pause.toNanos());
-    change(current -> current.startTicks(termClock, stored));
+    replicatedClock.start(term, stored.nanos(), stored.leases() == 0 ? 0 : pause.toNanos());
+    change(current -> current.startTicks(replicatedClock, stored));
   }
 
   /**
@@ -121,12 +121,12 @@ public final class Lessor implements AutoCloseable {
    * @param setsDeadlines whether the entry may grant, renew or checkpoint a lease
    */
   public EntryTime timeOfEntry(long term, boolean setsDeadlines) {
-    return termClock.forEntry(term, setsDeadlines);
+    return replicatedClock.forEntry(term, setsDeadlines);
   }
 
   /** The entry to append before the next one, if the clock lags and can catch up now. */
   public Optional<CatchUp> catchUp(long term) {
-    return termClock.catchUp(term);
+    return replicatedClock.catchUp(term);
   }
 
   /**
@@ -134,20 +134,20 @@ public final class Lessor implements AutoCloseable {
    * False while commits are slow, because a write that waited for another one might time out.
    */
   public boolean needsDrain() {
-    return termClock.needsDrain();
+    return replicatedClock.needsDrain();
   }
 
   /** An entry with the time {@code entryNanos} was applied, and left a lease {@code millis}. */
   public void onDeadline(GrantedLease lease, long millis, OptionalLong entryNanos) {
-    termClock.onDeadline(lease, millis, entryNanos);
+    replicatedClock.onDeadline(lease, millis, entryNanos);
     if (!isInCharge()) {
-      termClock.keepLag();
+      replicatedClock.keepLag();
     }
   }
 
   /** The replicated time; empty if the clock was not started in {@code term}. */
   public OptionalLong timeNanos(long term) {
-    return termClock.nanos(term);
+    return replicatedClock.nanos(term);
   }
 
   /** The stored clock has changed. Ignored if not in charge. */
@@ -166,19 +166,19 @@ public final class Lessor implements AutoCloseable {
 
   /** A renewal has taken a lease off the replicated clock. Ignored if not in charge. */
   public void onUnscheduled(GrantedLease lease, long ttlMillis) {
-    termClock.onTracked(lease.id());
+    replicatedClock.onTracked(lease.id());
     change(current -> current.unscheduled(lease, ttlMillis));
   }
 
-  private void change(Consumer<LeaseClock> change) {
+  private void change(Consumer<LeaderDeadlines> change) {
     long now = timer.nanos();
     lock.lock();
     try {
-      if (clock == null) {
+      if (deadlines == null) {
         return;
       }
-      clock.observe(now);
-      change.accept(clock);
+      deadlines.observe(now);
+      change.accept(deadlines);
     } finally {
       lock.unlock();
     }
@@ -187,16 +187,16 @@ public final class Lessor implements AutoCloseable {
 
   /** Drops all deadlines and fails the waiting renewals, because this member no longer leads. */
   public void demote() {
-    replaceClock(null);
+    replaceDeadlines(null);
   }
 
-  private void replaceClock(@Nullable LeaseClock next) {
-    LeaseClock last;
+  private void replaceDeadlines(@Nullable LeaderDeadlines next) {
+    LeaderDeadlines last;
     StoreException reason;
     lock.lock();
     try {
-      last = clock;
-      clock = closed ? null : next;
+      last = deadlines;
+      deadlines = closed ? null : next;
       reason = notInCharge();
     } finally {
       lock.unlock();
@@ -219,7 +219,7 @@ public final class Lessor implements AutoCloseable {
   public boolean isInCharge() {
     lock.lock();
     try {
-      return clock != null;
+      return deadlines != null;
     } finally {
       lock.unlock();
     }
@@ -227,16 +227,16 @@ public final class Lessor implements AutoCloseable {
 
   /** A lease was granted. Called when that was applied; ignored if not in charge. */
   public void onGranted(GrantedLease lease, long ttlMillis) {
-    termClock.onTracked(lease.id());
+    replicatedClock.onTracked(lease.id());
     long now = timer.nanos();
     List<CompletableFuture<Long>> waiting;
     lock.lock();
     try {
-      if (clock == null) {
+      if (deadlines == null) {
         return;
       }
-      clock.observe(now);
-      waiting = clock.grant(lease, ttlMillis);
+      deadlines.observe(now);
+      waiting = deadlines.grant(lease, ttlMillis);
     } finally {
       lock.unlock();
     }
@@ -249,10 +249,10 @@ public final class Lessor implements AutoCloseable {
     List<CompletableFuture<Long>> waiting;
     lock.lock();
     try {
-      if (clock == null) {
+      if (deadlines == null) {
         return;
       }
-      waiting = clock.end(id);
+      waiting = deadlines.end(id);
     } finally {
       lock.unlock();
     }
@@ -268,8 +268,8 @@ public final class Lessor implements AutoCloseable {
   public void onCheckpointed(LeaseId id, long remainingMillis) {
     lock.lock();
     try {
-      if (clock != null) {
-        clock.checkpointed(id, remainingMillis);
+      if (deadlines != null) {
+        deadlines.checkpointed(id, remainingMillis);
       }
     } finally {
       lock.unlock();
@@ -294,11 +294,11 @@ public final class Lessor implements AutoCloseable {
     boolean followUp;
     lock.lock();
     try {
-      if (clock == null) {
+      if (deadlines == null) {
         return CompletableFuture.failedFuture(notInCharge());
       }
-      clock.observe(now);
-      renewal = clock.renew(id);
+      deadlines.observe(now);
+      renewal = deadlines.renew(id);
       // Almost never true, so a renewal normally takes the lock only once.
       followUp = !renewal.isDone() || timer.needsSetting();
     } finally {
@@ -324,7 +324,7 @@ public final class Lessor implements AutoCloseable {
   public boolean isSteady(LeaseId id) {
     lock.lock();
     try {
-      return clock != null && clock.isSteady(id);
+      return deadlines != null && deadlines.isSteady(id);
     } finally {
       lock.unlock();
     }
@@ -337,8 +337,8 @@ public final class Lessor implements AutoCloseable {
   public void renewAt(LeaseId id, long tickerNanos) {
     lock.lock();
     try {
-      if (clock != null) {
-        clock.renewAt(id, timer.fromTicker(tickerNanos));
+      if (deadlines != null) {
+        deadlines.renewAt(id, timer.fromTicker(tickerNanos));
       }
     } finally {
       lock.unlock();
@@ -355,11 +355,11 @@ public final class Lessor implements AutoCloseable {
     CompletableFuture<Void> applied;
     lock.lock();
     try {
-      if (clock == null) {
+      if (deadlines == null) {
         return CompletableFuture.failedFuture(notInCharge());
       }
-      clock.observe(now);
-      applied = clock.renewScheduled(id);
+      deadlines.observe(now);
+      applied = deadlines.renewScheduled(id);
     } finally {
       lock.unlock();
     }
@@ -377,11 +377,11 @@ public final class Lessor implements AutoCloseable {
     long now = timer.nanos();
     lock.lock();
     try {
-      if (clock == null) {
+      if (deadlines == null) {
         throw notInCharge();
       }
-      clock.observe(now);
-      return clock.remainingMillis(id);
+      deadlines.observe(now);
+      return deadlines.remainingMillis(id);
     } finally {
       lock.unlock();
     }
@@ -401,17 +401,17 @@ public final class Lessor implements AutoCloseable {
 
   @GuardedBy("lock")
   private long wakeNanos() {
-    return clock == null ? TimerWheel.NEVER : clock.wakeNanos();
+    return deadlines == null ? TimerWheel.NEVER : deadlines.wakeNanos();
   }
 
   @GuardedBy("lock")
   private long idleUntilNanos() {
-    return clock == null ? 0 : clock.idleUntilNanos();
+    return deadlines == null ? 0 : deadlines.idleUntilNanos();
   }
 
   @GuardedBy("lock")
   private long proposalsDueNanos() {
-    return clock == null ? 0 : clock.proposalsDueNanos();
+    return deadlines == null ? 0 : deadlines.proposalsDueNanos();
   }
 
   private void wake() {
@@ -419,9 +419,9 @@ public final class Lessor implements AutoCloseable {
     List<Runnable> responses = List.of();
     lock.lock();
     try {
-      if (clock != null) {
-        clock.observe(now);
-        responses = clock.wake();
+      if (deadlines != null) {
+        deadlines.observe(now);
+        responses = deadlines.wake();
       }
     } finally {
       lock.unlock();
@@ -445,7 +445,7 @@ public final class Lessor implements AutoCloseable {
   /** The next proposal, ready to be sent without the lock; null if there is none now. */
   @GuardedBy("lock")
   private @Nullable Runnable nextProposal() {
-    LeaseClock from = clock;
+    LeaderDeadlines from = deadlines;
     LeaseProposal next = from == null ? null : from.nextProposal();
     if (from == null || next == null) {
       return null;
@@ -453,12 +453,12 @@ public final class Lessor implements AutoCloseable {
     return () -> next.send(from.proposals(), failure -> settle(from, next, failure));
   }
 
-  private void settle(LeaseClock from, LeaseProposal proposal, @Nullable Throwable failure) {
+  private void settle(LeaderDeadlines from, LeaseProposal proposal, @Nullable Throwable failure) {
     long now = timer.nanos();
     List<Runnable> responses;
     lock.lock();
     try {
-      if (clock != from) {
+      if (deadlines != from) {
         return;
       }
       from.observe(now);

@@ -19,7 +19,7 @@ final class TickPlanner {
   private final ExpiryDelays delays = new ExpiryDelays();
 
   /** Converts from and to the local time, which this class takes and returns unless noted. */
-  private final TermClock clock;
+  private final ReplicatedClock clock;
 
   private Schedule schedule;
 
@@ -39,7 +39,7 @@ final class TickPlanner {
   /** The deadlines that were set since the last round began. */
   private long added;
 
-  TickPlanner(LessorOptions options, TermClock clock, Schedule schedule) {
+  TickPlanner(LessorOptions options, ReplicatedClock clock, Schedule schedule) {
     this.options = options;
     this.clock = clock;
     this.schedule = schedule;

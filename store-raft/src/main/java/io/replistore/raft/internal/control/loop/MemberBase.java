@@ -6,7 +6,7 @@ import io.replistore.core.internal.engine.state.LocalAttributes;
 import io.replistore.core.internal.engine.state.LocalState;
 import io.replistore.raft.internal.common.context.RaftThreads;
 import io.replistore.raft.internal.common.lifecycle.Lifecycle;
-import io.replistore.raft.internal.data.leader.LeaseClockSwitch;
+import io.replistore.raft.internal.data.leader.LessorLifecycle;
 import io.replistore.raft.internal.data.space.UsualCapacity;
 import io.replistore.raft.internal.io.MemberEnvironment;
 import io.replistore.raft.internal.io.jraft.MemberDisk;
@@ -28,7 +28,7 @@ public record MemberBase(
     LocalState state,
     RaftThreads threads,
     StoreThreads storeThreads,
-    LeaseClockSwitch leaseClock,
+    LessorLifecycle lessor,
     LocalAttributes attributes,
     Lifecycle lifecycle,
     UsualCapacity capacity,

@@ -34,7 +34,7 @@ import java.util.concurrent.Executor;
  * leader's term: they are appended in that term or not at all, so a former leader cannot expire a
  * lease.
  */
-public final class LeaseClockSwitch implements EntryClock, AutoCloseable {
+public final class LessorLifecycle implements EntryClock, AutoCloseable {
   /**
    * How much each tracked lease is extended after a failover: about the time in which no leader
    * could renew it.
@@ -48,7 +48,7 @@ public final class LeaseClockSwitch implements EntryClock, AutoCloseable {
   private volatile long ledTerm;
 
   /** Creates a clock that does not run yet. */
-  public LeaseClockSwitch(Ticker ticker, RaftStoreConfig config) {
+  public LessorLifecycle(Ticker ticker, RaftStoreConfig config) {
     LessorOptions options =
         LessorOptions.DEFAULT
             .withExpireIdsMax(config.limits().leasesPerExpiryMax())

@@ -21,13 +21,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class LeaseClockSwitchTest {
+class LessorLifecycleTest {
   private static final LeaseId ID = LeaseId.of(1);
 
   private final ProposerFixture fixture = new ProposerFixture();
   private final FakeContext context = fixture.context;
-  private final LeaseClockSwitch clock =
-      new LeaseClockSwitch(context.ticker, context.get().config());
+  private final LessorLifecycle lifecycle =
+      new LessorLifecycle(context.ticker, context.get().config());
   private final LocalState state =
       new LocalState(
           context.members.self(),
@@ -36,17 +36,17 @@ class LeaseClockSwitchTest {
           0,
           context.ticker,
           new StateThreads(Dispatcher.on(Runnable::run), Runnable::run),
-          clock.listener());
+          lifecycle.listener());
 
   @BeforeEach
   void grant() {
     state.machine().apply(List.of(new LogEntry(1, 1, new Command.LeaseGrant(ID, 60_000, 0), true)));
-    clock.follow(state, fixture.leadership, fixture.proposer);
+    lifecycle.follow(state, fixture.leadership, fixture.proposer);
   }
 
   @AfterEach
   void close() {
-    clock.close();
+    lifecycle.close();
     state.close();
   }
 
@@ -54,7 +54,7 @@ class LeaseClockSwitchTest {
     fixture.leadership.lead(3);
     fixture.leadership.stopLeading();
     fixture.leadership.lead(term);
-    return clock
+    return lifecycle
         .authority(state, fixture.leadership, Runnable::run)
         .keepAlive(ID, ProposerFixture.TIMEOUT);
   }
@@ -84,8 +84,8 @@ class LeaseClockSwitchTest {
   @Test
   void expire_anotherTermHasBegun_failsWithAStoreException() {
     fixture.leadership.lead(4);
-    LeaseClockSwitch.TermProposals proposals =
-        new LeaseClockSwitch.TermProposals(fixture.proposer, 3, ProposerFixture.TIMEOUT);
+    LessorLifecycle.TermProposals proposals =
+        new LessorLifecycle.TermProposals(fixture.proposer, 3, ProposerFixture.TIMEOUT);
 
     assertThat(Failure.of(proposals.propose(Command.noOp())))
         .isInstanceOf(UnavailableException.class);

@@ -31,7 +31,7 @@ import java.util.function.LongSupplier;
  * <p>It is started once per term, even if an aborted leadership transfer interrupts the term:
  * entries with times from before the interruption may still be on their way. Thread-safe.
  */
-final class TermClock {
+final class ReplicatedClock {
   private static final long COMMIT_WAIT_MAX_NANOS = Lessor.COMMIT_WAIT_MAX.toNanos();
 
   /** Bounds the heap and the size of a catch-up. With more deadlines, the lag is not made up. */
@@ -78,7 +78,7 @@ final class TermClock {
     }
   }
 
-  TermClock(LongSupplier localNanos) {
+  ReplicatedClock(LongSupplier localNanos) {
     this.localNanos = localNanos;
   }
 

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * returns these actions, so that the caller can run them without a lock. Not thread-safe; guarded
  * by {@link Lessor}.
  */
-final class LeaseClock {
+final class LeaderDeadlines {
   /**
    * A scheduled lease that is due this soon stays tracked too. So a crashed holder's session
    * expires on time, even behind a backlog of keys with a TTL.
@@ -53,7 +53,8 @@ final class LeaseClock {
   // order and get here in the other.
   private long nowNanos;
 
-  LeaseClock(LessorOptions options, LeaseProposals proposals, Duration extension, long nowNanos) {
+  LeaderDeadlines(
+      LessorOptions options, LeaseProposals proposals, Duration extension, long nowNanos) {
     this.extensionNanos = Nanos.of(extension);
     this.options = options;
     this.proposals = proposals;
@@ -81,7 +82,7 @@ final class LeaseClock {
   }
 
   /** Starts using the replicated clock. The leases that were granted without it move there soon. */
-  void startTicks(TermClock clock, Schedule schedule) {
+  void startTicks(ReplicatedClock clock, Schedule schedule) {
     if (ticks == null) {
       ticks = new TickPlanner(options, clock, schedule);
       for (LeaseEntry entry : leases.values()) {
