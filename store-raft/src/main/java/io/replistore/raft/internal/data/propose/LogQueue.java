@@ -4,6 +4,7 @@ import io.replistore.api.error.StoreException;
 import io.replistore.core.internal.common.threads.ListenerCall;
 import io.replistore.core.internal.common.value.Outcome;
 import io.replistore.core.internal.store.lease.CatchUp;
+import io.replistore.core.internal.store.lease.EntryClock;
 import io.replistore.core.internal.store.lease.EntryTime;
 import io.replistore.raft.internal.common.context.MemberClock;
 import io.replistore.raft.internal.common.context.RaftPort;

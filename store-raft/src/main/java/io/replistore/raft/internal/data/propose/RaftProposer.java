@@ -14,6 +14,7 @@ import io.replistore.core.internal.engine.request.Proposer;
 import io.replistore.core.internal.engine.request.ReadYourWrites;
 import io.replistore.core.internal.store.command.Command;
 import io.replistore.core.internal.store.command.RequestId;
+import io.replistore.core.internal.store.lease.EntryClock;
 import io.replistore.raft.internal.common.context.LeaderTracker;
 import io.replistore.raft.internal.common.context.MemberClock;
 import io.replistore.raft.internal.common.context.MemberContext;

@@ -1,6 +1,7 @@
 package io.replistore.raft.internal.data.propose;
 
 import io.replistore.core.internal.store.lease.CatchUp;
+import io.replistore.core.internal.store.lease.EntryClock;
 import io.replistore.core.internal.store.lease.EntryTime;
 import java.util.Optional;
 import java.util.OptionalLong;

@@ -1,8 +1,5 @@
-package io.replistore.raft.internal.data.propose;
+package io.replistore.core.internal.store.lease;
 
-import io.replistore.core.internal.store.lease.CatchUp;
-import io.replistore.core.internal.store.lease.EntryTime;
-import io.replistore.core.internal.store.lease.Lessor;
 import java.util.Optional;
 
 /** Supplies the time that a leader writes into each log entry, from which TTLs count. */
