@@ -305,11 +305,11 @@ final class Replica {
   }
 
   Optional<CatchUp> catchUp(long term) {
-    return lessor.catchUp(term);
+    return lessor.entryClock().catchUp(term);
   }
 
   EntryTime timeOfEntry(long term, Command command) {
-    return lessor.timeOfEntry(term, KeyTtls.setsDeadlines(command));
+    return lessor.entryClock().timeOfEntry(term, KeyTtls.setsDeadlines(command));
   }
 
   /** The entry with {@code time} is appended at {@code index}. */

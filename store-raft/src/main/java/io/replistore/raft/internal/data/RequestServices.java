@@ -89,7 +89,7 @@ public final class RequestServices implements Proposer.WithIds, ReadBarrier, Lea
         new RaftProposer(
             context,
             port,
-            lessor,
+            lessor.entryClock(),
             state.machine()::appliedIndex,
             new ReadYourWrites(state.self(), state.gate(), timing.ticker()));
 

@@ -11,7 +11,6 @@ import io.replistore.core.internal.store.command.Command.GrantedLease;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
@@ -115,26 +114,9 @@ public final class Lessor implements AutoCloseable {
     change(current -> current.startTicks(replicatedClock, stored));
   }
 
-  /**
-   * The time for an entry that is appended in {@code term} or not at all.
-   *
-   * @param setsDeadlines whether the entry may grant, renew or checkpoint a lease
-   */
-  public EntryTime timeOfEntry(long term, boolean setsDeadlines) {
-    return replicatedClock.forEntry(term, setsDeadlines);
-  }
-
-  /** The entry to append before the next one, if the clock lags and can catch up now. */
-  public Optional<CatchUp> catchUp(long term) {
-    return replicatedClock.catchUp(term);
-  }
-
-  /**
-   * Whether entries should stop overlapping, so that the clock can catch up between two of them.
-   * False while commits are slow, because a write that waited for another one might time out.
-   */
-  public boolean needsDrain() {
-    return replicatedClock.needsDrain();
+  /** The replicated clock, as the leader's log reads it. */
+  public EntryClock entryClock() {
+    return replicatedClock;
   }
 
   /** An entry with the time {@code entryNanos} was applied, and left a lease {@code millis}. */

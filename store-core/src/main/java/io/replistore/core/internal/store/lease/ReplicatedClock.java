@@ -31,7 +31,7 @@ import java.util.function.LongSupplier;
  * <p>It is started once per term, even if an aborted leadership transfer interrupts the term:
  * entries with times from before the interruption may still be on their way. Thread-safe.
  */
-final class ReplicatedClock {
+final class ReplicatedClock implements EntryClock {
   private static final long COMMIT_WAIT_MAX_NANOS = Lessor.COMMIT_WAIT_MAX.toNanos();
 
   /** Bounds the heap and the size of a catch-up. With more deadlines, the lag is not made up. */
@@ -140,8 +140,8 @@ final class ReplicatedClock {
     return oldest == null ? Long.MAX_VALUE : Math.max(startNanos, oldest.clockNanos);
   }
 
-  /** See {@link Lessor#timeOfEntry}. */
-  synchronized EntryTime forEntry(long term, boolean setsDeadlines) {
+  @Override
+  public synchronized EntryTime timeOfEntry(long term, boolean setsDeadlines) {
     enter(term);
     long local = update();
     boolean hasTime = isRunning && term == latestTerm;
@@ -160,11 +160,11 @@ final class ReplicatedClock {
   }
 
   /**
-   * See {@link Lessor#catchUp}. The deadlines of pending entries are unknown, so there must be
-   * none. The clock itself advances only when the catch-up is applied, because the log may reject
-   * it.
+   * The deadlines of pending entries are unknown, so there must be none. The clock itself advances
+   * only when the catch-up is applied, because the log may reject it.
    */
-  synchronized Optional<CatchUp> catchUp(long term) {
+  @Override
+  public synchronized Optional<CatchUp> catchUp(long term) {
     if (term != latestTerm || !pending.isEmpty() || !isFarBehind()) {
       return Optional.empty();
     }
@@ -189,8 +189,8 @@ final class ReplicatedClock {
     return fullOffsetNanos - offsetNanos > COMMIT_WAIT_MAX_NANOS;
   }
 
-  /** See {@link Lessor#needsDrain}. */
-  synchronized boolean needsDrain() {
+  @Override
+  public synchronized boolean needsDrain() {
     return areCommitsFast && !lagging.isEmpty() && isFarBehind();
   }
 

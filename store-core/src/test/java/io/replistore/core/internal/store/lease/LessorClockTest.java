@@ -25,6 +25,7 @@ class LessorClockTest {
   private final List<CompletableFuture<Void>> outcomes = new ArrayList<>();
   private final Lessor lessor =
       new Lessor(ticker, this::propose, LessorOptions.DEFAULT.withClock(Duration.ofSeconds(1), 1));
+  private final EntryClock clock = lessor.entryClock();
 
   private CompletableFuture<Void> propose(Command command) {
     CompletableFuture<Void> outcome = new CompletableFuture<>();
@@ -140,10 +141,10 @@ class LessorClockTest {
   @Test
   void time_stopsWhileAnEntryWaitsForItsCommit_S8_4() {
     lead(1, 0, 0);
-    EntryTime slow = lessor.timeOfEntry(1, true);
+    EntryTime slow = clock.timeOfEntry(1, true);
 
     advance(3_000);
-    assertThat(lessor.timeOfEntry(1, true).nanos()).hasValue(STORED + 500 * MILLI);
+    assertThat(clock.timeOfEntry(1, true).nanos()).hasValue(STORED + 500 * MILLI);
     advance(1_000);
     slow.onApplied();
     advance(200);
@@ -154,17 +155,17 @@ class LessorClockTest {
   /** Grants 10 s in a commit of 3 s, so that the clock lags by 2.5 s. */
   private void grantSlowly() {
     lead(1, 0, 0);
-    EntryTime slow = lessor.timeOfEntry(1, true);
+    EntryTime slow = clock.timeOfEntry(1, true);
     advance(3_000);
     lessor.onDeadline(LessorHarness.granted(ID), 10_000, slow.nanos());
-    assertThat(lessor.catchUp(1)).isEmpty();
+    assertThat(clock.catchUp(1)).isEmpty();
     slow.onApplied();
   }
 
   @Test
   void time_isNotStoppedByEntriesWithoutDeadlines() {
     lead(1, 0, 0);
-    lessor.timeOfEntry(1, false);
+    clock.timeOfEntry(1, false);
 
     advance(3_000);
 
@@ -174,10 +175,10 @@ class LessorClockTest {
   @Test
   void catchUp_advancesTheClockOnlyTogetherWithTheDeadlines_S8_4() {
     grantSlowly();
-    lessor.catchUp(1).orElseThrow().time().onNotProposed();
+    clock.catchUp(1).orElseThrow().time().onNotProposed();
     advance(1_000);
 
-    CatchUp catchUp = lessor.catchUp(1).orElseThrow();
+    CatchUp catchUp = clock.catchUp(1).orElseThrow();
     assertThat(catchUp.command()).isEqualTo(checkpoint(9_001));
     assertThat(catchUp.time().nanos()).hasValue(STORED + 4_000 * MILLI);
     assertThat(lessor.timeNanos(1)).hasValue(STORED + 1_500 * MILLI);
@@ -186,15 +187,15 @@ class LessorClockTest {
     catchUp.time().onApplied();
 
     assertThat(lessor.timeNanos(1)).hasValue(STORED + 4_100 * MILLI);
-    assertThat(lessor.catchUp(1)).isEmpty();
+    assertThat(clock.catchUp(1)).isEmpty();
   }
 
   @Test
   void catchUp_doesNotAgeTheEntryBehindIt_S8_4() {
     grantSlowly();
-    CatchUp catchUp = lessor.catchUp(1).orElseThrow();
+    CatchUp catchUp = clock.catchUp(1).orElseThrow();
     advance(300);
-    lessor.timeOfEntry(1, true);
+    clock.timeOfEntry(1, true);
     advance(100);
 
     lessor.onDeadline(LessorHarness.granted(ID), 10_001, catchUp.time().nanos());
@@ -208,7 +209,7 @@ class LessorClockTest {
 
     lessor.onUnscheduled(LessorHarness.granted(ID), 10_000);
 
-    assertThat(lessor.catchUp(1)).isEmpty();
+    assertThat(clock.catchUp(1)).isEmpty();
     assertThat(lessor.timeNanos(1)).hasValue(STORED + 3_000 * MILLI);
   }
 
@@ -220,23 +221,23 @@ class LessorClockTest {
       lessor.onDeadline(LessorHarness.granted(LeaseId.of(id)), 10_000, lessor.timeNanos(1));
     }
 
-    assertThat(lessor.catchUp(1)).isEmpty();
+    assertThat(clock.catchUp(1)).isEmpty();
     assertThat(lessor.timeNanos(1)).hasValue(STORED + 500 * MILLI);
   }
 
   @Test
   void needsDrain_onlyOnceCommitsAreFastAgain() {
     grantSlowly();
-    assertThat(lessor.needsDrain()).isFalse();
+    assertThat(clock.needsDrain()).isFalse();
 
-    lessor.timeOfEntry(1, true).onApplied();
+    clock.timeOfEntry(1, true).onApplied();
 
-    assertThat(lessor.needsDrain()).isTrue();
+    assertThat(clock.needsDrain()).isTrue();
   }
 
   @Test
   void time_stopsForAnEntryFromBeforeItsStart() {
-    assertThat(lessor.timeOfEntry(1, true).nanos()).isEmpty();
+    assertThat(clock.timeOfEntry(1, true).nanos()).isEmpty();
     lead(1, 0, 0);
 
     advance(3_000);
@@ -247,10 +248,10 @@ class LessorClockTest {
   @Test
   void time_isNotStoppedByEntriesThatAreRejectedOrLost() {
     lead(1, 0, 0);
-    lessor.timeOfEntry(1, true).onNotProposed();
+    clock.timeOfEntry(1, true).onNotProposed();
     advance(1_000);
-    lessor.timeOfEntry(1, true).onProposed();
-    lessor.timeOfEntry(1, true).onApplied();
+    clock.timeOfEntry(1, true).onProposed();
+    clock.timeOfEntry(1, true).onApplied();
 
     advance(1_000);
 
@@ -260,8 +261,8 @@ class LessorClockTest {
   @Test
   void time_stopsForAnEntryThatAnotherThreadOvertakes_S8_4() {
     lead(1, 0, 0);
-    EntryTime overtaken = lessor.timeOfEntry(1, true);
-    EntryTime first = lessor.timeOfEntry(1, true);
+    EntryTime overtaken = clock.timeOfEntry(1, true);
+    EntryTime first = clock.timeOfEntry(1, true);
     first.onProposed();
     overtaken.onProposed();
 
@@ -275,7 +276,7 @@ class LessorClockTest {
   void tick_expiresNothingThatAPendingEntryMayHaveScheduled() {
     lead(1, 1, 100);
     advance(20);
-    lessor.timeOfEntry(1, true);
+    clock.timeOfEntry(1, true);
 
     expectAfter(80, tick(20));
   }

@@ -12,9 +12,7 @@ import io.replistore.core.internal.engine.state.LessorListener;
 import io.replistore.core.internal.engine.state.LocalState;
 import io.replistore.core.internal.store.apply.LeaseListener;
 import io.replistore.core.internal.store.command.Command;
-import io.replistore.core.internal.store.lease.CatchUp;
 import io.replistore.core.internal.store.lease.EntryClock;
-import io.replistore.core.internal.store.lease.EntryTime;
 import io.replistore.core.internal.store.lease.LeaseProposals;
 import io.replistore.core.internal.store.lease.Lessor;
 import io.replistore.core.internal.store.lease.LessorOptions;
@@ -25,7 +23,6 @@ import io.replistore.raft.internal.common.context.LeaderTracker;
 import io.replistore.raft.internal.common.context.NotLeaderSignal;
 import io.replistore.raft.internal.data.propose.RaftProposer;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
@@ -34,7 +31,7 @@ import java.util.concurrent.Executor;
  * leader's term: they are appended in that term or not at all, so a former leader cannot expire a
  * lease.
  */
-public final class LessorLifecycle implements EntryClock, AutoCloseable {
+public final class LessorLifecycle implements AutoCloseable {
   /**
    * How much each tracked lease is extended after a failover: about the time in which no leader
    * could renew it.
@@ -114,19 +111,9 @@ public final class LessorLifecycle implements EntryClock, AutoCloseable {
     }
   }
 
-  @Override
-  public EntryTime timeOfEntry(long term, boolean setsDeadlines) {
-    return lessor.timeOfEntry(term, setsDeadlines);
-  }
-
-  @Override
-  public Optional<CatchUp> catchUp(long term) {
-    return lessor.catchUp(term);
-  }
-
-  @Override
-  public boolean needsDrain() {
-    return lessor.needsDrain();
+  /** Supplies the time of each log entry that this member appends as the leader. */
+  public EntryClock entryClock() {
+    return lessor.entryClock();
   }
 
   /** Serves lease requests from the clock; fails while it is stopped. */
