@@ -11,18 +11,18 @@ import java.time.Duration;
 import java.util.function.Supplier;
 
 /** Gives the sessions of a store without threads access to its {@link Lessor}. */
-record LessorRenewals(LocalState state, Lessor lessor) implements LocalRenewals {
+record LessorRenewals(LocalState state, Lessor.ExpectedRenewals renewals) implements LocalRenewals {
 
   static LocalRenewals of(LocalState state, Supplier<LeaseAuthority> authority) {
     return state.threads().dispatcher().isInline() && authority.get() instanceof LessorAuthority own
-        ? new LessorRenewals(state, own.lessor())
+        ? new LessorRenewals(state, own.lessor().expectedRenewals())
         : NONE;
   }
 
   @Override
   public Subscription announce(LeaseId id, Duration interval) {
-    lessor.expectRenewals(id, interval);
-    return () -> lessor.expectNoRenewals(id);
+    renewals.add(id, interval);
+    return () -> renewals.remove(id);
   }
 
   /** A timing listener is notified of each renewal. */
@@ -30,11 +30,11 @@ record LessorRenewals(LocalState state, Lessor lessor) implements LocalRenewals 
   public boolean isRoutine(LeaseId id) {
     return !state.timings().hasListeners()
         && state.serving().rejection() == null
-        && lessor.isSteady(id);
+        && renewals.isSteady(id);
   }
 
   @Override
   public void renewAt(LeaseId id, long nanos) {
-    lessor.renewAt(id, nanos);
+    renewals.renewAt(id, nanos);
   }
 }

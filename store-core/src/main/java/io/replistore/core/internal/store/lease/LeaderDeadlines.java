@@ -203,7 +203,7 @@ final class LeaderDeadlines {
     expectedNanos.remove(id);
   }
 
-  /** See {@link Lessor#isSteady}. */
+  /** See {@link Lessor.ExpectedRenewals#isSteady}. */
   boolean isSteady(LeaseId id) {
     LeaseEntry entry = leases.get(id);
     Long interval = expectedNanos.get(id);
@@ -214,7 +214,7 @@ final class LeaderDeadlines {
         && interval < entry.wakeNanos() - entry.quietSinceNanos;
   }
 
-  /** See {@link Lessor#renewAt}. */
+  /** See {@link Lessor.ExpectedRenewals#renewAt}. */
   void renewAt(LeaseId id, long nanos) {
     if (isSteady(id)) {
       refresh(Objects.requireNonNull(leases.get(id)), nanos);

@@ -292,39 +292,9 @@ public final class Lessor implements AutoCloseable {
     return renewal;
   }
 
-  /** The lease is renewed at {@code interval} from now on. Forgotten at the next promotion. */
-  public void expectRenewals(LeaseId id, Duration interval) {
-    change(current -> current.expectRenewals(id, Nanos.of(interval)));
-  }
-
-  /** Ends the effect of {@link #expectRenewals}. */
-  public void expectNoRenewals(LeaseId id) {
-    change(current -> current.expectNoRenewals(id));
-  }
-
-  /** Whether the expected renewals keep the lease alive without a proposal. */
-  public boolean isSteady(LeaseId id) {
-    lock.lock();
-    try {
-      return deadlines != null && deadlines.isSteady(id);
-    } finally {
-      lock.unlock();
-    }
-  }
-
-  /**
-   * Renews a {@linkplain #isSteady steady} lease as of {@code tickerNanos}, which may be in the
-   * future. Does not call the ticker.
-   */
-  public void renewAt(LeaseId id, long tickerNanos) {
-    lock.lock();
-    try {
-      if (deadlines != null) {
-        deadlines.renewAt(id, timer.fromTicker(tickerNanos));
-      }
-    } finally {
-      lock.unlock();
-    }
+  /** Only for a store without threads. */
+  public ExpectedRenewals expectedRenewals() {
+    return new ExpectedRenewals();
   }
 
   /**
@@ -449,5 +419,48 @@ public final class Lessor implements AutoCloseable {
       lock.unlock();
     }
     followUp(responses);
+  }
+
+  /**
+   * Renewals that are announced in advance, so that a {@code ManualTicker} can skip over them
+   * instead of running each one.
+   */
+  public final class ExpectedRenewals {
+    private ExpectedRenewals() {}
+
+    /** The lease is renewed at {@code interval} from now on. Forgotten at the next promotion. */
+    public void add(LeaseId id, Duration interval) {
+      change(current -> current.expectRenewals(id, Nanos.of(interval)));
+    }
+
+    /** Ends the effect of {@link #add}. */
+    public void remove(LeaseId id) {
+      change(current -> current.expectNoRenewals(id));
+    }
+
+    /** Whether the expected renewals keep the lease alive without a proposal. */
+    public boolean isSteady(LeaseId id) {
+      lock.lock();
+      try {
+        return deadlines != null && deadlines.isSteady(id);
+      } finally {
+        lock.unlock();
+      }
+    }
+
+    /**
+     * Renews a {@linkplain #isSteady steady} lease as of {@code tickerNanos}, which may be in the
+     * future. Does not call the ticker.
+     */
+    public void renewAt(LeaseId id, long tickerNanos) {
+      lock.lock();
+      try {
+        if (deadlines != null) {
+          deadlines.renewAt(id, timer.fromTicker(tickerNanos));
+        }
+      } finally {
+        lock.unlock();
+      }
+    }
   }
 }
