@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The deadlines of the tracked leases, and the ticks for the scheduled ones, during one period of
- * this member's leadership. It decides what to propose and which renewals to complete, but only
- * returns these actions, so that the caller can run them without a lock. Not thread-safe; guarded
- * by {@link Lessor}.
+ * this member's leadership. This class decides what to propose and which renewals to complete, but
+ * only returns these actions, so that the caller can run them without a lock. Not thread-safe;
+ * guarded by {@link Lessor}.
  */
 final class LeaderDeadlines {
   /**
@@ -49,7 +49,7 @@ final class LeaderDeadlines {
   /** Null while the cluster has no replicated clock. */
   private @Nullable TickPlanner ticks;
 
-  // The newest time that was observed. It must not go back if two threads read the clock in one
+  // The newest time that was observed, which must not go back if two threads read the clock in one
   // order and get here in the other.
   private long nowNanos;
 
@@ -81,7 +81,7 @@ final class LeaderDeadlines {
     add(entry(state), 0);
   }
 
-  /** Starts using the replicated clock. The leases that were granted without it move there soon. */
+  /** Starts using the replicated clock. The leases that were granted earlier move there soon. */
   void startTicks(ReplicatedClock clock, Schedule schedule) {
     if (ticks == null) {
       ticks = new TickPlanner(options, clock, schedule);
@@ -114,7 +114,7 @@ final class LeaderDeadlines {
     }
     LeaseEntry entry = Objects.requireNonNull(leases.get(lease.id()));
     entry.isOnClock = false;
-    // Unless this leadership asked for it, an older checkpoint may follow in the log.
+    // Unless this leadership proposed the renewal, an older checkpoint may follow in the log.
     entry.shortened |= isNew && !renewals.isInFlight(lease.id());
   }
 
@@ -159,7 +159,7 @@ final class LeaderDeadlines {
     return Nanos.ofMillis(entry.ttlMillis) / 2;
   }
 
-  /** The end of a lease was applied. Returns the renewals that wait for it. */
+  /** The end of a lease was applied. Returns the renewals that wait for that lease. */
   List<CompletableFuture<Long>> end(LeaseId id) {
     LeaseEntry entry = leases.remove(id);
     if (entry == null) {
@@ -332,7 +332,7 @@ final class LeaderDeadlines {
     return List.of();
   }
 
-  /** Leaves a lease to the replicated clock, unless it was renewed on its way there. */
+  /** Leaves a lease to the replicated clock, unless a renewal has followed the checkpoint. */
   private void release(LeaseEntry entry) {
     if (entry.ended || entry.resetPending || !entry.isOnClock) {
       return;
@@ -404,8 +404,8 @@ final class LeaderDeadlines {
   }
 
   /**
-   * Makes sure that the wheel wakes the lease in time. If that is too early, it is scheduled again
-   * then.
+   * Makes sure that the wheel wakes the lease in time. If that is too early, the lease is scheduled
+   * again then.
    */
   private void schedule(LeaseEntry entry) {
     long tick = tickAtOrAfter(entry.wakeNanos());

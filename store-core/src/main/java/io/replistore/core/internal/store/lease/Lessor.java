@@ -19,13 +19,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks lease deadlines while this member is the leader, and proposes their expiry. Once the
- * cluster has a {@linkplain #startClock replicated clock}, it tracks only the leases that are being
- * renewed, and proposes ticks for all others. Expiry is never proposed before the deadline, and
- * normally at most {@link LessorOptions#tick} after it; it can take longer if very many leases
- * expire at once. The lease ends when the proposal is applied.
+ * cluster has a {@linkplain #startClock replicated clock}, the lessor tracks only the leases that
+ * are being renewed, and proposes ticks for all others. Expiry is never proposed before the
+ * deadline, and normally at most {@link LessorOptions#tick} after the deadline, unless very many
+ * leases expire at once. The lease ends when the proposal is applied.
  *
  * <p>A lease is expired once a renewal or a tick finds that the clock has reached its deadline.
- * From then on it cannot be renewed, whether or not its expiry has been proposed.
+ * From then on the lease cannot be renewed, whether or not its expiry has been proposed.
  *
  * <p>Thread-safe and non-blocking. Futures complete on the thread that learns the outcome, often
  * the apply thread, so dependent stages must be short or use another thread.
@@ -86,9 +86,8 @@ public final class Lessor implements AutoCloseable {
    * @param leases passes each tracked lease to its argument, because a list of them may not fit in
    *     the heap
    * @param extension the time during which clients may have been unable to renew
-   * @param proposals used until the next promotion. It should reject proposals once this member's
-   *     term is over, so that a delayed thread cannot expire a lease that the next leader has
-   *     renewed
+   * @param proposals used until the next promotion. Should reject proposals once this member's term
+   *     is over, so that a delayed thread cannot expire a lease that the next leader has renewed
    * @throws IllegalArgumentException if {@code extension} is negative, which would expire leases
    *     early
    */
@@ -106,15 +105,15 @@ public final class Lessor implements AutoCloseable {
    * Continues the replicated clock as the leader of {@code term}. Called on the apply thread after
    * {@link #promote}; further calls do nothing.
    *
-   * @param pause delays the stored deadlines. With {@link #COMMIT_WAIT_MAX}, it makes up for the
-   *     commits that an earlier leader has waited for, and lets waiting renewals arrive
+   * @param pause delays the stored deadlines. With {@link #COMMIT_WAIT_MAX}, the pause makes up for
+   *     the commits that an earlier leader has waited for, and lets waiting renewals arrive
    */
   public void startClock(long term, Schedule stored, Duration pause) {
     replicatedClock.start(term, stored.nanos(), stored.leases() == 0 ? 0 : pause.toNanos());
     change(current -> current.startTicks(replicatedClock, stored));
   }
 
-  /** The replicated clock, as the leader's log reads it. */
+  /** The replicated clock, which supplies the time of each log entry. */
   public EntryClock entryClock() {
     return replicatedClock;
   }
@@ -262,9 +261,9 @@ public final class Lessor implements AutoCloseable {
    * Restarts the full TTL of a lease from now. After receiving the request, the caller must confirm
    * that this member is still the leader.
    *
-   * <p>If the table holds less than the full TTL, it is reset first, so that the next leader does
-   * not expire the lease early. If the lease has expired, the future waits until the expiry is
-   * applied.
+   * <p>If the table holds less than the full TTL, the stored TTL is reset first, so that the next
+   * leader does not expire the lease early. If the lease has expired, the future waits until the
+   * expiry is applied.
    *
    * @return the full TTL in milliseconds; fails with {@link LeaseNotFoundException} if the lease is
    *     not tracked or has ended, with {@link UnavailableException} if this member is not or no
@@ -300,7 +299,8 @@ public final class Lessor implements AutoCloseable {
   /**
    * Renews a lease that is not tracked, by a write.
    *
-   * @return completes when that is applied. If the lease still exists then, it was renewed
+   * @return completes when that is applied. If the lease still exists then, the renewal has
+   *     succeeded
    */
   public CompletableFuture<Void> renewScheduled(LeaseId id) {
     long now = timer.nanos();
@@ -320,8 +320,8 @@ public final class Lessor implements AutoCloseable {
   }
 
   /**
-   * The remaining time of a lease, rounded up, so that it is only zero if the lease has expired;
-   * empty if it is not tracked.
+   * The remaining time of a lease, rounded up, so that zero means expired; empty if the lease is
+   * not tracked.
    *
    * @throws UnavailableException if this member is not in charge
    */

@@ -15,21 +15,21 @@ import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 
 /**
- * The replicated clock as a leader reads it. In each term, it continues from the stored time at the
- * rate of the leader's monotonic clock. It is therefore never ahead of an earlier leader's, and
- * time without a leader does not count.
+ * The replicated clock of the scheduled leases, on the leader. In each term, the clock continues
+ * from the stored time at the rate of the leader's monotonic clock. The replicated time is
+ * therefore never ahead of an earlier leader's, and time without a leader does not count.
  *
  * <p>A deadline counts from the time in its log entry, but a TTL from the commit. A successor does
- * not know how long each commit took, so the clock bounds that: it stops while an entry that sets
- * deadlines has waited for {@link Lessor#COMMIT_WAIT_MAX}, and the successor's begins with a pause
- * of that length.
+ * not know how long each commit took, so the clock bounds that time by stopping while an entry that
+ * sets deadlines has waited for {@link Lessor#COMMIT_WAIT_MAX}, and the successor's begins with a
+ * pause of that length.
  *
- * <p>The clock then lags. Advancing it would shorten the TTLs that began during the lag, so one
- * entry, the {@link CatchUp}, both advances the clock and moves their deadlines. Every prefix of
- * the log is therefore safe for any successor.
+ * <p>The clock then lags. Advancing the clock alone would shorten the TTLs that began during the
+ * lag, so one entry, the {@link CatchUp}, both advances the clock and moves their deadlines. Every
+ * prefix of the log is therefore safe for any successor.
  *
- * <p>It is started once per term, even if an aborted leadership transfer interrupts the term:
- * entries with times from before the interruption may still be on their way. Thread-safe.
+ * <p>The clock is started once per term, even if an aborted leadership transfer interrupts the
+ * term: entries with times from before the interruption may still be on their way. Thread-safe.
  */
 final class ReplicatedClock implements EntryClock {
   private static final long COMMIT_WAIT_MAX_NANOS = Lessor.COMMIT_WAIT_MAX.toNanos();
@@ -82,7 +82,7 @@ final class ReplicatedClock implements EntryClock {
     this.localNanos = localNanos;
   }
 
-  /** Starts the clock after {@code pauseNanos}, unless it runs in {@code term}. */
+  /** Starts the clock after {@code pauseNanos}, unless already started in {@code term}. */
   synchronized void start(long term, long storedNanos, long pauseNanos) {
     enter(term);
     if (term == latestTerm && !isRunning) {
@@ -104,7 +104,7 @@ final class ReplicatedClock implements EntryClock {
     }
   }
 
-  /** The time; empty unless it was started in {@code term}. */
+  /** The time; empty unless the clock was started in {@code term}. */
   synchronized OptionalLong nanos(long term) {
     return isRunning && term == latestTerm
         ? OptionalLong.of(Math.max(startNanos, runningNanos()))
@@ -128,7 +128,7 @@ final class ReplicatedClock implements EntryClock {
     return local;
   }
 
-  /** The lead of the running clock over the local one. It shrinks while the clock is stopped. */
+  /** The lead of the running clock over the local one, which shrinks while the clock is stopped. */
   synchronized long offsetNanos() {
     update();
     return offsetNanos;
@@ -161,7 +161,7 @@ final class ReplicatedClock implements EntryClock {
 
   /**
    * The deadlines of pending entries are unknown, so there must be none. The clock itself advances
-   * only when the catch-up is applied, because the log may reject it.
+   * only when the catch-up is applied, because the log may reject the entry.
    */
   @Override
   public synchronized Optional<CatchUp> catchUp(long term) {
@@ -220,7 +220,7 @@ final class ReplicatedClock implements EntryClock {
     }
   }
 
-  /** The lease has no deadline on this clock, and a catch-up must not give it one. */
+  /** The lease has no deadline on this clock, and a catch-up must not add one. */
   synchronized void onTracked(LeaseId id) {
     lagging.remove(id);
   }
@@ -236,8 +236,9 @@ final class ReplicatedClock implements EntryClock {
   }
 
   /**
-   * The entries before it in the log go too, so that one without a known outcome cannot stop the
-   * clock for good. An older entry is not always among them, because threads propose concurrently.
+   * The entries before {@code entry} in the log are removed too, so that one without a known
+   * outcome cannot stop the clock for good. An older entry is not always among them, because
+   * threads propose concurrently.
    */
   private synchronized void removeUpTo(Pending entry) {
     areCommitsFast = update() - entry.localNanos < COMMIT_WAIT_MAX_NANOS;
@@ -270,7 +271,7 @@ final class ReplicatedClock implements EntryClock {
     /** The deadlines of a catch-up; empty for other entries. */
     private final List<LocalDeadline> moved;
 
-    /** The entries from this number on follow it in the log. */
+    /** The entries from this number on follow this entry in the log. */
     private volatile long firstFollower = Long.MAX_VALUE;
 
     Pending(

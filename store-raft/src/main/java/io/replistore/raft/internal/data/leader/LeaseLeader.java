@@ -24,7 +24,7 @@ import java.util.function.Supplier;
 /**
  * Renews leases and reports their remaining TTL. Only the leader knows it, so other members forward
  * these requests. The leader first confirms its leadership, as for a linearizable read, because
- * another member may already be running the lease clock.
+ * another member may already be tracking the lease deadlines.
  *
  * <p>A renewal must not be delayed by the leader's apply backlog. So it waits at most {@link
  * #TIMEOUT} for that, and is then served from the clock of a leader that a quorum has confirmed. A

@@ -27,14 +27,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /**
- * Runs the lease clock only while this member is the leader. Its proposals are bound to the
- * leader's term: they are appended in that term or not at all, so a former leader cannot expire a
- * lease.
+ * Promotes the {@link Lessor} while this member is the leader, and demotes it otherwise. The
+ * lessor's proposals are bound to the leader's term: they are appended in that term or not at all,
+ * so a former leader cannot expire a lease.
  */
 public final class LessorLifecycle implements AutoCloseable {
   /**
    * How much each tracked lease is extended after a failover: about the time in which no leader
-   * could renew it.
+   * could renew the lease.
    */
   private final Duration extension;
 
@@ -44,7 +44,7 @@ public final class LessorLifecycle implements AutoCloseable {
   /** The last term in which this member led. */
   private volatile long ledTerm;
 
-  /** Creates a clock that does not run yet. */
+  /** Creates a lessor that is not in charge yet. */
   public LessorLifecycle(Ticker ticker, RaftStoreConfig config) {
     LessorOptions options =
         LessorOptions.DEFAULT
@@ -60,7 +60,7 @@ public final class LessorLifecycle implements AutoCloseable {
   /**
    * Starts following {@code leadership}. Must be called before the Raft node starts.
    *
-   * @return stops the clock, after which it can follow another node
+   * @return demotes the lessor, after which this object can follow another node
    */
   public Runnable follow(LocalState state, LeaderTracker leadership, RaftProposer proposer) {
     Runnable unfollowLeader =
@@ -116,12 +116,12 @@ public final class LessorLifecycle implements AutoCloseable {
     return lessor.entryClock();
   }
 
-  /** Serves lease requests from the clock; fails while it is stopped. */
+  /** Serves lease requests from the lessor; fails while the lessor is demoted. */
   public LeaseAuthority authority(LocalState state, LeaderTracker leadership, Executor reader) {
     return new LessorAuthority(state, lessor, () -> new Term(leadership.view().term()), reader);
   }
 
-  /** Notifies the clock of applied lease changes. */
+  /** Notifies the lessor of applied lease changes. */
   public LeaseListener listener() {
     return new LessorListener(lessor);
   }
@@ -134,7 +134,7 @@ public final class LessorLifecycle implements AutoCloseable {
   /** Proposes as the leader of one term. */
   record TermProposals(RaftProposer proposer, long term, Duration timeout)
       implements LeaseProposals {
-    /** A leader change is routine, so the clock gets a regular store exception for it. */
+    /** A leader change is routine, so the lessor gets a regular store exception. */
     @Override
     public CompletableFuture<?> propose(Command command) {
       CompletableFuture<Outcome> outcome = proposer.proposeInTerm(command, term, timeout);

@@ -1,4 +1,7 @@
-/** Requests that only the leader can serve, and the lease clock, which only the leader runs. */
+/**
+ * Requests that only the leader can serve, and the lifecycle of the lessor, which only the leader
+ * runs.
+ */
 @NullMarked
 package io.replistore.raft.internal.data.leader;
 

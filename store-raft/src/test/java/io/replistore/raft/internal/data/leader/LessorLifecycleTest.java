@@ -80,7 +80,7 @@ class LessorLifecycleTest {
     assertThat(fixture.port.proposals).isEmpty();
   }
 
-  /** The clock logs any other exception with its stack trace. */
+  /** The lessor logs any other exception with its stack trace. */
   @Test
   void expire_anotherTermHasBegun_failsWithAStoreException() {
     fixture.leadership.lead(4);
