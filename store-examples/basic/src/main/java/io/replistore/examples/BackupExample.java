@@ -1,10 +1,8 @@
 package io.replistore.examples;
 
-import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.backup.BackupResult;
 import io.replistore.core.Backup;
-import io.replistore.core.BackupArchive;
 import io.replistore.core.BackupFolder;
 import io.replistore.core.InMemoryStore;
 import java.io.IOException;
@@ -14,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
-import java.time.Instant;
 import javax.crypto.Cipher;
 import javax.crypto.CipherInputStream;
 import javax.crypto.CipherOutputStream;
@@ -47,19 +44,6 @@ public final class BackupExample {
   static void schedule(ReplicatedStore store) {
     BackupFolder folder = new BackupFolder(Path.of("/backup"));
     store.maintenance().scheduleBackups(folder, o -> o.every(Duration.ofMinutes(15)));
-  }
-
-  /** Assembles a point-in-time backup from scheduled backups. */
-  static void assemble() {
-    BackupArchive archive = new BackupArchive(new BackupFolder(Path.of("/backup")), "orders");
-    archive.assemble(Path.of("before-the-mistake"), Instant.parse("2026-12-21T13:10:00Z"));
-  }
-
-  /** Reads a backup without opening a store. */
-  static void look() {
-    Backup backup = Backup.open(Path.of("/backup/orders"));
-    backup.verify();
-    System.out.println(backup.get("/config/rate").map(KeyValue::valueUtf8));
   }
 
   private static void encrypt(ReplicatedStore store, Path file) throws IOException {

@@ -9,7 +9,22 @@ import java.util.Set;
  * @since 0.3.0
  */
 public enum Fault {
-  /** One process crashes or loses power. */
+  /**
+   * One process crashes or loses power. Until a change is durable, a power failure can undo it:
+   *
+   * <ul>
+   *   <li>A write or truncation is durable after {@code FileChannel.force} or {@code
+   *       FileDescriptor.sync} on the file. Until then it is kept, lost or torn.
+   *   <li>A creation, link or deletion is durable after {@code FileChannel.force} on the directory.
+   *       Until then it is kept or undone; a new directory is lost with its content.
+   *   <li>A rename is durable after {@code FileChannel.force} on either directory. Until then it is
+   *       kept or undone, atomically.
+   * </ul>
+   *
+   * <p>The operating system writes everything back after 30 s. A plain kill can only tear a write
+   * to the Raft log that is in progress, but a later power failure can still undo the process's
+   * unsynced changes. Changes by the test's own threads are always durable.
+   */
   KILL,
 
   /** All processes crash or lose power at once. */
