@@ -1,4 +1,16 @@
-/** The data directory of a member: its identity, the log, the term and the vote. */
+/**
+ * The data directory of a member: its identity, the log, the term and the vote.
+ *
+ * <ul>
+ *   <li>{@link DirectoryDisk} opens the two RocksDB databases, for the state and for the log.
+ *   <li>{@code DataDirectory} locks the directory, and records its identity.
+ *   <li>{@code ReportingLogStorage} is the Raft log, and {@code VoteFile} has the term and the
+ *       vote.
+ * </ul>
+ *
+ * <p><b>Invariant.</b> An entry or a vote is durable before this member acknowledges it. A member
+ * whose directory has lost either must not take part in Raft with that directory.
+ */
 @NullMarked
 package io.replistore.raft.internal.io.disk;
 
