@@ -16,7 +16,7 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes commands for the log: format version, kind, fields, and origin. The format must never
+ * Encodes commands for the log: format version, kind, fields, and request ID. The format must never
  * change incompatibly, because a member reads logs that older releases have written, and members of
  * different releases talk to each other during an upgrade.
  */
@@ -58,7 +58,7 @@ public final class CommandCodec {
    * A command in the log.
    *
    * @param command what to do
-   * @param requestId identifies the proposal, so that copies of it are recognized; null if there is
+   * @param requestId identifies the proposal, so that its copies are recognized; null if there is
    *     at most one copy
    */
   public record Proposed(Command command, @Nullable RequestId requestId) {}
@@ -67,12 +67,12 @@ public final class CommandCodec {
    * A log entry.
    *
    * @param commands in the order in which they are applied
-   * @param timeNanos the replicated clock when the leader appended it
+   * @param timeNanos the replicated clock when the leader appended the entry
    */
   public record Entry(List<Proposed> commands, OptionalLong timeNanos) {}
 
   /**
-   * Encodes a command that is proposed at most once, and so needs no origin.
+   * Encodes a command that is proposed at most once, and so needs no request ID.
    *
    * @throws InvalidArgumentException as below
    */
@@ -81,10 +81,10 @@ public final class CommandCodec {
   }
 
   /**
-   * Encodes a command, and reads it back: one that cannot be read would stop every member as soon
-   * as it is in the log.
+   * Encodes a command, and decodes the result as a check: an unreadable command in the log would
+   * stop every member.
    *
-   * @throws InvalidArgumentException if it cannot be read
+   * @throws InvalidArgumentException if the command cannot be decoded
    */
   public static byte[] encode(Proposed proposed) {
     byte[] bytes = write(proposed);
@@ -173,8 +173,8 @@ public final class CommandCodec {
   }
 
   /**
-   * Encodes one entry: its time if it has one, the count if there are several commands, then each
-   * command without its format version. Each of several has an origin, so that none is applied
+   * Encodes one entry: its time, if any, the count if there are several commands, then each command
+   * without its format version. Each of several commands has a request ID, so that none is applied
    * twice if a member stops partway through the entry.
    *
    * @param commands as returned by {@link #encode}
@@ -238,7 +238,7 @@ public final class CommandCodec {
    * Reads a log entry: one command, or several.
    *
    * @throws MalformedMessageException if the bytes are malformed
-   * @throws UnsupportedFormatException if a newer release has proposed it
+   * @throws UnsupportedFormatException if a newer release has proposed the entry
    */
   public static Entry decodeEntry(byte[] bytes) {
     HessianReader in = new HessianReader(bytes);

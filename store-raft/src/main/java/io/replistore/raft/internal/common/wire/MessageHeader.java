@@ -9,23 +9,25 @@ import java.util.Arrays;
  * The header that describes the sender in each request and response between members:
  *
  * <pre>
- * format (1), flags (1): 1 the cluster ID is certain, 2 it has entries, 4 it runs at
- * least 0.3.0, 8 it is configured as a peer, 16 it needs a leader, 32 it is preparing,
- * 64 it runs at least 0.4.0, 128 at least 0.5.0;
+ * format (1), flags (1): 1 the cluster ID is certain; the sender: 2 has entries,
+ * 4 runs at least 0.3.0, 8 is configured as a peer, 16 needs a leader, 32 is preparing,
+ * 64 runs at least 0.4.0, 128 at least 0.5.0;
  * cluster ID (8); incarnation (4): 0 until the bootstrap decision is made; base (8)
  * </pre>
  *
- * <p>Release 0.1.0 neither sends nor understands it, 0.2.0 ignores the flags from 4 up, 0.3.0 those
- * from 64 up, and 0.4.0 the flag 128.
+ * <p>Release 0.1.0 neither sends nor understands the header, 0.2.0 ignores the flags from 4 up,
+ * 0.3.0 the flags from 64 up, and 0.4.0 the flag 128.
  *
  * @param clusterId the sender's cluster ID
- * @param hasEntries whether it has log entries
+ * @param hasEntries whether the sender has log entries
  * @param incarnation the number of its {@link Incarnation}
- * @param base identifies the backup that its cluster was restored from; 0 if it started empty
- * @param version the release that it runs
- * @param isConfiguredAsPeer whether it is configured as one of several initial members
- * @param needsLeader whether it has no data and cannot wait any longer for unreachable members
- * @param isPreparing whether it has no data and is not ready to bootstrap yet
+ * @param base identifies the backup that its cluster was restored from; 0 if the cluster started
+ *     empty
+ * @param version the release that the sender runs
+ * @param isConfiguredAsPeer whether the sender is configured as one of several initial members
+ * @param needsLeader whether the sender has no data and cannot wait any longer for unreachable
+ *     members
+ * @param isPreparing whether the sender has no data and is not ready to bootstrap yet
  */
 public record MessageHeader(
     ClusterId clusterId,

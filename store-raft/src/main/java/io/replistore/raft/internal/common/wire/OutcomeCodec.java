@@ -21,7 +21,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Encodes the outcome of a command, which the leader sends to the member that has forwarded it. */
+/**
+ * Encodes the outcome of a command, which the leader sends to the member that has forwarded the
+ * command.
+ */
 public final class OutcomeCodec {
   private static final int FORMAT = 1;
 

@@ -77,7 +77,7 @@ public final class PeerCall<Q, R> {
 
   /**
    * Like {@link #HEALTH}, but a follower asks its leader, which the sender may not know. Since
-   * 0.4.0, the request need not name the member that receives it.
+   * 0.4.0, the request need not name the receiving member.
    */
   public static final PeerCall<Empty, ClusterHealth> RELAYED_HEALTH =
       new PeerCall<>(6, Priority.URGENT, MARKER, CLUSTER_HEALTH);
@@ -96,8 +96,9 @@ public final class PeerCall<Q, R> {
       new PeerCall<>(9, Priority.URGENT, LOCATION, EMPTY);
 
   /**
-   * Announces an instance's settings; the response is whether it is a member. An instance that does
-   * not know the leader addresses the request to its own name, and any member forwards it.
+   * Announces an instance's settings; the response is whether the instance is a member. An instance
+   * that does not know the leader addresses the request to its own name, and any member forwards
+   * the request.
    */
   public static final PeerCall<MemberSettings, Boolean> ANNOUNCE =
       new PeerCall<>(
@@ -127,28 +128,32 @@ public final class PeerCall<Q, R> {
       new PeerCall<>(
           12, Priority.URGENT, MARKER, Format.of(RpcCodec::encodeAges, RpcCodec::decodeAges));
 
-  /** Returns an outcome for each lease. Releases up to 0.2.0 reject it as unreadable. */
+  /** Returns an outcome for each lease. Releases up to 0.2.0 reject this call as unreadable. */
   public static final PeerCall<List<LeaseId>, List<Outcome>> KEEP_ALIVE_ALL =
       new PeerCall<>(13, Priority.URGENT, LEASE.list(), OUTCOME.list());
 
-  /** A step of the corruption check, on any member. Only sent once all members support it. */
+  /**
+   * A step of the corruption check, on any member. Only sent once all members support the check.
+   */
   public static final PeerCall<CheckCodec.Message, byte[]> CORRUPTION_CHECK =
       new PeerCall<>(14, Priority.NORMAL, Format.of(CheckCodec::encode, CheckCodec::decode), BYTES);
 
-  /** Any member looks a member up in its table. Releases up to 0.2.0 reject it as unreadable. */
+  /**
+   * Any member looks a member up in its table. Releases up to 0.2.0 reject this call as unreadable.
+   */
   public static final PeerCall<MemberId, Map.Entry<MemberId, String>> ADDRESS =
       new PeerCall<>(15, Priority.NORMAL, MEMBER, LOCATION);
 
-  /** The state of the rollback window. Releases up to 0.4.0 reject it as unreadable. */
+  /** The state of the rollback window. Releases up to 0.4.0 reject this call as unreadable. */
   public static final PeerCall<Empty, UpgradeProgress> UPGRADE_PROGRESS =
       new PeerCall<>(
           16, Priority.NORMAL, EMPTY, Format.of(UpgradeProgress::encode, UpgradeProgress::decode));
 
-  /** Ends the rollback window. Releases up to 0.4.0 reject it as unreadable. */
+  /** Ends the rollback window. Releases up to 0.4.0 reject this call as unreadable. */
   public static final PeerCall<Empty, Empty> FINALIZE_UPGRADE =
       new PeerCall<>(17, Priority.NORMAL, EMPTY, EMPTY);
 
-  /** Any two members exchange reports. Releases up to 0.5.0 reject it as unreadable. */
+  /** Any two members exchange reports. Releases up to 0.5.0 reject this call as unreadable. */
   public static final PeerCall<SpaceReport, SpaceReport> SPACE =
       new PeerCall<>(18, Priority.URGENT, SPACE_REPORT, SPACE_REPORT);
 
@@ -191,8 +196,8 @@ public final class PeerCall<Q, R> {
   }
 
   /**
-   * Looks a call up. A call that older releases must not reject shares the number of one that they
-   * know, whose request is empty, and has a marker as its request.
+   * Looks a call up. A call that older releases must not reject shares the number of a call that
+   * they know, whose request is empty, and has a marker as its request.
    */
   static PeerCall<?, ?> of(int number, boolean hasPayload) {
     PeerCall<?, ?> found = null;
@@ -215,7 +220,10 @@ public final class PeerCall<Q, R> {
     return number;
   }
 
-  /** Whether sessions or the cluster depend on the response, so it never queues behind others. */
+  /**
+   * Whether sessions or the cluster depend on the response, so that the call never queues behind
+   * others.
+   */
   public boolean isUrgent() {
     return priority == Priority.URGENT || priority == Priority.QUICK_AND_URGENT;
   }

@@ -20,7 +20,9 @@ public final class RpcCodec {
   private static final int FAILED = 3;
   private static final int RESPONSE_WITH_COMMIT = 4;
 
-  /** The attribute that carries the ages of revisions, so that 0.2.0 can respond without it. */
+  /**
+   * The attribute that carries the ages of revisions, so that 0.2.0 can respond without the ages.
+   */
   private static final String AGES = "replistore.revision-ages";
 
   private RpcCodec() {}
@@ -48,7 +50,7 @@ public final class RpcCodec {
     /** The target is not the leader; nothing was done. */
     record NotLeader() implements Response {}
 
-    /** It failed, and {@code reason} is to be thrown. */
+    /** The call has failed, and {@code reason} is to be thrown. */
     record Failed(StoreException reason) implements Response {
       /** Part of the protocol: errors have no code for this. */
       private static final String UNREADABLE = "the leader could not read the request";

@@ -51,7 +51,7 @@ import org.jspecify.annotations.Nullable;
  * terms fit the data.
  */
 public final class RaftStateMachine extends StateMachineAdapter {
-  /** A batch, which is one storage commit, takes no more entries once it has this many commands. */
+  /** A batch, which is one storage commit, takes no more entries after this many commands. */
   private static final int BATCH_COMMANDS_MAX = 1_024;
 
   /** A batch that has reached this many bytes of entries is committed. */
@@ -299,7 +299,8 @@ public final class RaftStateMachine extends StateMachineAdapter {
         || cause instanceof UnsupportedFormatException) {
       return (StoreException) cause;
     }
-    // An undecodable entry is a bug too: it has passed its checksum, so all members have the same.
+    // An undecodable entry is a bug too: the entry has passed its checksum, so all members have the
+    // same bytes.
     return cause instanceof StoreException
         ? new InternalErrorException(what, cause)
         : StoreException.unexpected(what, cause);

@@ -41,7 +41,10 @@ final class KeepAliveBatcher {
   private final OpenRequests<KeepAlive> open;
   private final Batcher<KeepAlive> batcher;
 
-  /** The last term whose leader rejected a batch. An upgrade restarts it, which ends its term. */
+  /**
+   * The last term whose leader rejected a batch. An upgrade restarts that leader, which ends the
+   * term.
+   */
   private volatile long unbatchedTerm = -1;
 
   /**
@@ -69,7 +72,10 @@ final class KeepAliveBatcher {
     requests.onClose(cause -> open.forEach(keepAlive -> keepAlive.end(null, cause)));
   }
 
-  /** Keep-alives must not queue behind other work for a thread, and sending one does not block. */
+  /**
+   * Keep-alives must not queue behind other work for a thread, and sending a keep-alive does not
+   * block.
+   */
   private static void keepOnThisThread(Runnable unused) {
     throw new RejectedExecutionException();
   }
@@ -156,7 +162,7 @@ final class KeepAliveBatcher {
         batch.get(i).end(outcome, null);
       }
     }
-    // Each renewal of these may need a commit, for which no batch waits.
+    // Each of these renewals may need a commit, for which no batch waits.
     CompletableFuture<?> unused = sendSingly(singles);
     if (!retries.isEmpty()) {
       timing
@@ -167,7 +173,7 @@ final class KeepAliveBatcher {
     }
   }
 
-  /** One call, which keeps its own deadline in whichever batches it is sent. */
+  /** One call, which keeps its own deadline across batches. */
   private final class KeepAlive implements Batcher.Item<KeepAlive>, OpenRequests.Request {
     private final LeaseId id;
     private final Deadline deadline;

@@ -11,8 +11,9 @@ import io.replistore.raft.internal.common.wire.RpcCodec;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Fetches the ages of revisions from each leader that this member follows. Without them, a cluster
- * whose members are replaced by empty ones more often than {@code keepFor} would never compact.
+ * Fetches the ages of revisions from each leader that this member follows. Without the ages, a
+ * cluster whose members are replaced by empty members more often than {@code keepFor} would never
+ * compact.
  */
 public final class LeaderAges implements AutoCloseable {
   private final MemberContext context;

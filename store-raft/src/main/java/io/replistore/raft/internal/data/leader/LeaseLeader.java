@@ -22,18 +22,18 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /**
- * Renews leases and reports their remaining TTL. Only the leader knows it, so other members forward
- * these requests. The leader first confirms its leadership, as for a linearizable read, because
- * another member may already be tracking the lease deadlines.
+ * Renews leases and reports their remaining TTL. Only the leader knows the remaining TTL, so other
+ * members forward these requests. The leader first confirms its leadership, as for a linearizable
+ * read, because another member may already be tracking the lease deadlines.
  *
- * <p>A renewal must not be delayed by the leader's apply backlog. So it waits at most {@link
- * #TIMEOUT} for that, and is then served from the clock of a leader that a quorum has confirmed. A
- * revocation or expiry requested in the meantime is then reported to the next renewal.
+ * <p>A renewal must not be delayed by the leader's apply backlog. So a renewal waits at most {@link
+ * #TIMEOUT} for the backlog, and is then served from the clock of a leader that a quorum has
+ * confirmed. A revocation or expiry requested in the meantime is then reported to the next renewal.
  */
 public final class LeaseLeader implements LeaseAuthority {
   static final Duration TIMEOUT = Duration.ofMillis(200);
 
-  /** The outcome of a lease that a batch does not wait for. The sender retries it. */
+  /** The outcome of a lease that a batch does not wait for. The sender retries the renewal. */
   private static final Outcome PENDING =
       new Outcome.Rejected(new UnavailableException("the renewal is waiting for a commit"));
 
@@ -110,10 +110,11 @@ public final class LeaseLeader implements LeaseAuthority {
 
   /**
    * Renews a batch of leases after one confirmation, if this member leads. A lease that is
-   * expiring, or whose recorded TTL must be reset first, holds up the others for {@link #TIMEOUT}
-   * at most.
+   * expiring, or whose recorded TTL must be reset first, holds up the other leases for {@link
+   * #TIMEOUT} at most.
    *
-   * @return an outcome for each lease; fails with {@link NotLeaderSignal} if it does not lead
+   * @return an outcome for each lease; fails with {@link NotLeaderSignal} if this member does not
+   *     lead
    */
   public CompletableFuture<List<Outcome>> renewAll(List<LeaseId> ids, Duration timeout) {
     LeaderTracker.View before = leadership.view();
@@ -146,7 +147,9 @@ public final class LeaseLeader implements LeaseAuthority {
     }
   }
 
-  /** Confirms this leader with a quorum; true if it has also applied all committed entries. */
+  /**
+   * Confirms this leader with a quorum; true if the leader has also applied all committed entries.
+   */
   private CompletableFuture<Boolean> confirm(Duration timeout) {
     Duration waitTime = timeout.compareTo(TIMEOUT) < 0 ? timeout : TIMEOUT;
     return barrier

@@ -4,8 +4,9 @@ import java.util.function.LongSupplier;
 
 /**
  * Waits briefly for callers that were just notified of their outcomes, since most of them submit
- * the next command immediately. If the first of these were sent alone, the others would wait for it
- * and it would then wait for them: two log entries where one is enough.
+ * the next command immediately. If the first new command were sent alone, the other commands would
+ * wait for its entry, and its caller would then wait for theirs: two log entries where one is
+ * enough.
  */
 final class BatchLinger {
   /** A fraction of an entry's latency, and enough for threads to wake up on a busy machine. */

@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Collects items into batches and dispatches each batch as a whole. An item is sent immediately
- * while the in-flight window ({@link PipelineDepth}) has space. Otherwise it waits until a batch
- * completes or a full batch has accumulated. So the busier the member is, the larger the batches
- * and the lower the cost per item (compare Nagle's algorithm, RFC 896).
+ * while the in-flight window ({@link PipelineDepth}) has space. Otherwise the item waits until a
+ * batch completes or a full batch has accumulated. So the busier the member is, the larger the
+ * batches and the lower the cost per item (compare Nagle's algorithm, RFC 896).
  *
  * <p>The queue is bounded by the member's limits on pending requests.
  */
@@ -29,8 +29,8 @@ public final class Batcher<T extends Batcher.Item<T>> {
   static final int BYTES_MAX = 128 << 10;
 
   /**
-   * How long a batch may hold up the queue. Usually it is just slow, but an error such as running
-   * out of memory may have prevented its completion from being reported.
+   * How long a batch may hold up the queue. Usually such a batch is just slow, but an error such as
+   * running out of memory may have prevented its completion from being reported.
    */
   static final Duration TIMEOUT = Duration.ofSeconds(5);
 
@@ -49,7 +49,7 @@ public final class Batcher<T extends Batcher.Item<T>> {
   @GuardedBy("waiting")
   private long waitingBytes;
 
-  /** The number of items added so far; written under the lock, read without it. */
+  /** The number of items added so far; written under the lock, read without the lock. */
   private volatile long addedCount;
 
   /** Whether a thread is dispatching, or about to, and will check for more items afterwards. */
@@ -65,8 +65,9 @@ public final class Batcher<T extends Batcher.Item<T>> {
     SINGLE(1, 1),
 
     /**
-     * For low latency, where an extra batch costs more than waiting for the previous one. A second
-     * item does not wait for a single one, as when a lock is requested again during its handover.
+     * For low latency, where an extra batch costs more than waiting for the previous batch. A
+     * second item does not wait for a single item in flight, as when a lock is requested again
+     * during its handover.
      */
     SHALLOW(2, 1),
 
@@ -90,7 +91,7 @@ public final class Batcher<T extends Batcher.Item<T>> {
   public interface Item<T> {
     int length();
 
-    /** Whether it can be in the same batch as {@code first}. */
+    /** Whether this item can be in the same batch as {@code first}. */
     default boolean goesWith(T first) {
       return true;
     }
@@ -100,8 +101,8 @@ public final class Batcher<T extends Batcher.Item<T>> {
   @FunctionalInterface
   public interface Sender<T> {
     /**
-     * Sends one batch. Called by one thread at a time; must not block. If it throws, the batch
-     * counts as complete.
+     * Sends one batch. Called by one thread at a time; must not block. If this method throws, the
+     * batch counts as complete.
      *
      * @param batch the items in arrival order; never empty
      * @param inFlight must be ended, on any thread, when the batch is no longer in flight
@@ -122,8 +123,9 @@ public final class Batcher<T extends Batcher.Item<T>> {
     default void expect(int callers) {}
 
     /**
-     * Ends the batch, without waiting, if it has a single item and the queue is empty; returns
-     * whether it did. A caller notified afterwards can send its next item immediately.
+     * Ends the batch, without waiting, if the batch has a single item and the queue is empty;
+     * returns whether the batch was ended. A caller notified afterwards can send its next item
+     * immediately.
      */
     default boolean endIfAlone() {
       return false;
@@ -191,7 +193,7 @@ public final class Batcher<T extends Batcher.Item<T>> {
     }
   }
 
-  /** Runs on the thread that made the batch possible; waking another one would cost more. */
+  /** Runs on the thread that made the batch possible; waking another thread would cost more. */
   private void dispatch(@Nullable OpenBatch first) {
     for (OpenBatch inFlight = first; inFlight != null; inFlight = nextBatchHere()) {
       send(inFlight);
@@ -212,7 +214,7 @@ public final class Batcher<T extends Batcher.Item<T>> {
     }
   }
 
-  /** The next batch for this thread; null if there is none or the executor took it. */
+  /** The next batch for this thread; null if there is none or the executor took the batch. */
   private @Nullable OpenBatch nextBatchHere() {
     OpenBatch next = finishDispatch();
     return next == null || Tasks.isTaken(executor, () -> dispatch(next)) ? null : next;
@@ -301,13 +303,14 @@ public final class Batcher<T extends Batcher.Item<T>> {
     return next;
   }
 
-  /** Also drops the oldest batch if it has exceeded {@link #TIMEOUT}. */
+  /** Also drops the oldest batch once its age exceeds {@link #TIMEOUT}. */
   @GuardedBy("waiting")
   private void removeCompleted() {
     openBatches.removeIf(inFlight -> inFlight.isComplete);
     if (!openBatches.isEmpty() && openBatches.get(0).isLost()) {
       openBatches.remove(0);
-      // It may never have been dispatched. Only the newest batch can be in that state.
+      // The dropped batch may never have been dispatched. Only the newest batch can be in that
+      // state.
       isDispatching &= !openBatches.isEmpty();
     }
   }

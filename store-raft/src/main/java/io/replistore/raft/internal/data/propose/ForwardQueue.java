@@ -23,11 +23,11 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Forwards commands to the leader, batching concurrent ones into one message. */
+/** Forwards commands to the leader, batching concurrent commands into one message. */
 final class ForwardQueue {
   /**
-   * If the leader's minimum recent command latency exceeds this, it is distant or has a slow disk.
-   * A few commands are then sent without waiting for earlier ones.
+   * If the leader's minimum recent command latency exceeds this duration, the leader is distant or
+   * has a slow disk. A few commands are then sent without waiting for earlier commands.
    */
   private static final Duration FAR = Duration.ofMillis(10);
 
@@ -57,8 +57,8 @@ final class ForwardQueue {
   }
 
   /**
-   * A batch that the leader has responded to, whose callers wait for this member to apply it. If
-   * that takes long, for example during a snapshot, the next batch does not wait for it.
+   * A batch that the leader has responded to, whose callers wait for this member to apply their
+   * writes. If applying takes long, for example during a snapshot, the next batch does not wait.
    */
   private final class PendingOutcome implements OpenRequests.Request {
     private final Batcher.InFlightBatch inFlight;
@@ -155,7 +155,7 @@ final class ForwardQueue {
     CompletableFuture<?> unused = notify.get().whenComplete((none, failure) -> one.end());
   }
 
-  /** Each command has its own deadline locally; the leader gets the latest one. */
+  /** Each command has its own deadline locally; the leader gets the latest deadline. */
   private CompletableFuture<RpcCodec.Response> call(List<Forwarded> batch) {
     Forwarded first = batch.get(0);
     PeerCalls.Target leader = PeerCalls.Target.member(first.leader);
@@ -174,7 +174,8 @@ final class ForwardQueue {
       return batch.get(0).listener.onResponse(response, error);
     }
     if (!(response instanceof RpcCodec.Response.Done done)) {
-      // Applies to every command, because the leader validates all before it proposes the first.
+      // Applies to every command, because the leader validates all commands before proposing the
+      // first.
       return all(batch, i -> batch.get(i).listener.onResponse(response, error));
     }
     List<RpcCodec.Response> responses;

@@ -15,9 +15,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A command that is proposed once to this member's log and never retried here. It comes either from
- * another member, which retries it if necessary, or from a component of this member that only acts
- * as the leader of a specific term.
+ * A command that is proposed once to this member's log and never retried here. The command comes
+ * either from another member, which retries if necessary, or from a component of this member that
+ * only acts as the leader of a specific term.
  */
 final class LeaderProposal extends PendingProposal implements LogQueue.Listener {
   static final long ANY_TERM = 0;
@@ -45,7 +45,7 @@ final class LeaderProposal extends PendingProposal implements LogQueue.Listener 
     if (view.isLeading() && onlyInTerm == ANY_TERM) {
       proposer.log().add(bytes, view.term(), this);
     } else if (view.isLeading() && onlyInTerm == view.term()) {
-      // It has no origin, so it must not share an entry.
+      // The command has no request ID, and so must not share an entry.
       proposer.log().addAlone(bytes, view.term(), this);
     } else {
       end(null, new NotLeaderSignal());
@@ -63,8 +63,8 @@ final class LeaderProposal extends PendingProposal implements LogQueue.Listener 
   }
 
   /**
-   * A response to another member must be encoded, however large it is, and the continuation of an
-   * internal command may block on the node.
+   * A response to another member must be encoded, regardless of its size, and the continuation of
+   * an internal command may block on the node.
    */
   @Override
   public boolean isQuick(Outcome outcome) {

@@ -24,13 +24,13 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A command from a local caller. It is proposed to the leader, which may be this member, and
- * retried until its outcome is known or it times out.
+ * A command from a local caller. The command is proposed to the leader, which may be this member,
+ * and retried until its outcome is known or its deadline has passed.
  *
  * <p>If the outcome of an attempt is unknown, the retry has the same {@link RequestId}. The state
  * machine executes only one of the copies and returns the same outcome for all. So the first
- * outcome to arrive is correct, whichever attempt it comes from. Failures of earlier attempts are
- * ignored once there is a newer one.
+ * outcome to arrive is correct, from whichever attempt. Failures of earlier attempts are ignored
+ * once there is a newer attempt.
  */
 final class LocalProposal extends PendingProposal {
   private final Command command;
@@ -44,7 +44,7 @@ final class LocalProposal extends PendingProposal {
   /** The current attempt; {@link #waiting} between attempts, {@link #finished} at the end. */
   private final AtomicReference<Attempt> current = new AtomicReference<>(waiting);
 
-  /** Whether an earlier attempt may be in a log. Once true, it stays true. */
+  /** Whether an earlier attempt may be in a log. Never reset. */
   private volatile boolean mayBeAppended;
 
   // Only changed between attempts, which are made one after the other.
@@ -56,7 +56,7 @@ final class LocalProposal extends PendingProposal {
   /**
    * Encodes the command.
    *
-   * @throws StoreException if it cannot be encoded
+   * @throws StoreException if the command cannot be encoded
    */
   LocalProposal(
       RaftProposer proposer,
@@ -205,7 +205,7 @@ final class LocalProposal extends PendingProposal {
         if (failed.reason() instanceof IndeterminateException) {
           onUnknown("the leader does not know the outcome");
         } else if (failed.reason() instanceof NoSpaceException full) {
-          // The wire format has no message, and the default one is about the quota.
+          // The wire format has no message, and the default message is about the quota.
           onNotProposed(
               new NoSpaceException(
                   "the disk is full on a voter, so the leader has rejected the write without effect; enlarge the volume, or delete keys and compact",
@@ -274,8 +274,8 @@ final class LocalProposal extends PendingProposal {
       } else if (isCallersId) {
         end(new Outcome.Forgotten(index), null);
       } else if (current.compareAndSet(this, waiting)) {
-        // This was the only copy, and it was rejected because this member lags too far behind. The
-        // retry gets a newer index in its origin, so it will be accepted.
+        // This attempt was the only copy, and was rejected because this member lags too far behind.
+        // The retry gets a newer index in its request ID, and so will be accepted.
         requestId = new RequestId(requestId.session(), requestId.sequence(), index);
         bytes = CommandCodec.encode(new CommandCodec.Proposed(command, requestId));
         retry();

@@ -16,7 +16,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Proposes commands to this member's log, batching concurrent ones into one entry. */
+/** Proposes commands to this member's log, batching concurrent commands into one entry. */
 final class LogQueue {
   private final RaftPort port;
   private final EntryClock clock;
@@ -24,7 +24,9 @@ final class LogQueue {
 
   /** Notified of a command's outcome by exactly one call. */
   interface Listener extends RaftPort.FailureListener {
-    /** Whether it notifies a local caller, which may submit its next command immediately. */
+    /**
+     * Whether this listener notifies a local caller, which may submit its next command immediately.
+     */
     boolean isForCaller();
 
     /** Whether the command may grant, renew or checkpoint a lease. */
@@ -68,7 +70,7 @@ final class LogQueue {
             timing.ticker()::nanos);
   }
 
-  /** Proposes a command that has an origin, possibly slightly later in a batch. */
+  /** Proposes a command that has a request ID, possibly slightly later in a batch. */
   void add(byte[] command, long term, Listener listener) {
     batcher.add(new Waiting(command, term, listener));
   }
@@ -102,7 +104,10 @@ final class LogQueue {
     }
   }
 
-  /** Synchronized, so that an entry that gets its time after a catch-up follows it in the log. */
+  /**
+   * Synchronized, so that an entry that gets its time after a catch-up follows the catch-up in the
+   * log.
+   */
   private synchronized EntryTime timeOfEntry(long term, boolean setsDeadlines) {
     clock.catchUp(term).ifPresent(catchUp -> proposeCatchUp(catchUp, term));
     return clock.timeOfEntry(term, setsDeadlines);

@@ -19,7 +19,7 @@ abstract class PendingProposal implements OpenRequests.Request {
   private final Deadline deadline;
   private final CompletableFuture<Outcome> future = new CompletableFuture<>();
 
-  /** Its share of the budget for pending bytes; set before it begins. */
+  /** The proposal's share of the budget for pending bytes; set before {@link #begin}. */
   int bytesTaken;
 
   /** What kept the last attempt from being sent, and so explains a timeout. */
@@ -34,10 +34,10 @@ abstract class PendingProposal implements OpenRequests.Request {
     return future;
   }
 
-  /** The size of its command in the log. */
+  /** The size of the command in the log. */
   abstract int length();
 
-  /** Proposes it. Called once. */
+  /** Proposes the command. Called once. */
   abstract void begin();
 
   /**
@@ -78,7 +78,10 @@ abstract class PendingProposal implements OpenRequests.Request {
             isLeaderKnown ? null : cause));
   }
 
-  /** Frees its place among the pending proposals, then completes the future. Called once. */
+  /**
+   * Frees this proposal's place among the pending proposals, then completes the future. Called
+   * once.
+   */
   final void finish(@Nullable Outcome outcome, @Nullable Throwable failure) {
     proposer.onFinished(this);
     if (outcome != null) {

@@ -11,17 +11,18 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Makes the leader notify its followers promptly that an entry is committed. Normally they only
- * learn this with the next entry or heartbeat. After the last write of a burst, that can take a
- * third of the election timeout, which delays watchers and reads on followers. So each follower
- * that lacks the commit index gets one notice.
+ * Makes the leader notify its followers promptly that an entry is committed. Normally the followers
+ * learn the commit index only with the next entry or heartbeat. After the last write of a burst,
+ * the wait can take a third of the election timeout, which delays watchers and reads on followers.
+ * So each follower that lacks the commit index gets one notice.
  */
 public final class CommitAnnouncer {
   /** A stream of writes counts as ended after this long without an entry. */
   static final Duration PAUSE = Duration.ofMillis(2);
 
   /**
-   * An entry that is applied this long after the previous one is not expected to have a successor.
+   * An entry that is applied this long after the previous entry is not expected to have a
+   * successor.
    */
   static final Duration IDLE = Duration.ofMillis(10);
 
@@ -34,7 +35,7 @@ public final class CommitAnnouncer {
   private volatile Applied last;
   private volatile Response lastResponse = new Response("", 0);
 
-  /** An applied entry, with the number of proposals and the time at which it was applied. */
+  /** An applied entry, with the number of proposals and the time of its application. */
   private record Applied(CommitPoint entry, long proposals, long nanos) {}
 
   private record Response(String member, long committedIndex) {}
@@ -75,18 +76,18 @@ public final class CommitAnnouncer {
     }
   }
 
-  /** A newer proposal carries the commit index, and is announced itself when it is applied. */
+  /** A newer proposal carries the commit index, and is announced itself once applied. */
   private void afterPause(Applied awaited) {
     isScheduled.set(false);
     Applied now = last;
     if (now.entry().index() != awaited.entry().index()) {
-      awaitPause(now); // from this thread, so that apply need not wake it
+      awaitPause(now); // from this thread, so that apply need not wake the ticker
     } else if (port.proposedCount() == now.proposals()) {
       announce(now.entry());
     }
   }
 
-  /** Announces a committed entry now, unless it was just announced. Any thread. */
+  /** Announces a committed entry now, unless the entry was just announced. Any thread. */
   public void announce(CommitPoint entry) {
     if (isLeaderOf(entry) && announcedIndex.getAndSet(entry.index()) != entry.index()) {
       Response response = lastResponse;

@@ -6,18 +6,18 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Starts an extra round alongside a slow one: a hedged request.
+ * Starts an extra round alongside a slow round: a hedged request.
  *
- * <p>This helps not only when messages are lost. A follower may not have acknowledged the newest
- * entry yet when the leader responds. If the round uses heartbeats, it then only learns that the
- * entry is committed from the leader's next message, which can take a whole heartbeat interval. A
- * second round makes the leader send that message immediately.
+ * <p>Hedging helps not only when messages are lost. A follower may not have acknowledged the newest
+ * entry yet when the leader responds. If the round uses heartbeats, the follower then only learns
+ * that the entry is committed from the leader's next message, which can take a whole heartbeat
+ * interval. A second round makes the leader send that message immediately.
  */
 final class HedgedRounds {
   /** After this long a follower begins another round. The delay doubles each time. */
   static final Duration FOLLOWER_DELAY = Duration.ofMillis(2);
 
-  /** The leader always knows what is committed, so it rarely needs another round. */
+  /** The leader always knows what is committed, and so rarely needs another round. */
   static final Duration LEADER_DELAY = Duration.ofMillis(50);
 
   private final ReadIndexRounds rounds;

@@ -10,7 +10,9 @@ import io.replistore.raft.internal.common.leaderlease.LeaderLease;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-/** Makes reads linearizable: by the leader's lease if there is one, otherwise by ReadIndex. */
+/**
+ * Makes reads linearizable: by the leader's lease while the lease is valid, otherwise by ReadIndex.
+ */
 public final class RaftReadBarrier implements ReadBarrier {
   private static final CompletableFuture<Void> FRESH = CompletableFuture.completedFuture(null);
 
@@ -24,7 +26,9 @@ public final class RaftReadBarrier implements ReadBarrier {
     void begin(LeaderTracker.View view, RaftPort.ReadListener listener);
   }
 
-  /** A barrier for reads: when it completes, everything committed before the read is applied. */
+  /**
+   * A barrier for reads: when a wait completes, everything committed before the read is applied.
+   */
   public RaftReadBarrier(
       LeaderTracker leadership,
       LeaderLease lease,

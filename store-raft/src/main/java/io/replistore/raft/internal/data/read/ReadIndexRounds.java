@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * ReadIndex rounds, in which a quorum confirms the leader. All reads that wait when a round begins
- * share it. A read that arrives during a round waits for the next one, because a round says nothing
- * about writes that were acknowledged after it began.
+ * share that round. A read that arrives during a round waits for the next round, because a round
+ * proves nothing about writes that were acknowledged after its start.
  */
 final class ReadIndexRounds {
   private static final int ROUNDS_MAX = 8;
@@ -38,10 +38,10 @@ final class ReadIndexRounds {
 
   /** A round; compared by identity. */
   private static final class Round {
-    /** The last read that it serves. */
+    /** The last read that this round serves. */
     final long newestRead;
 
-    /** Whether it failed to start, so that its end may never be reported. */
+    /** Whether this round failed to start, so that its end may never be reported. */
     volatile boolean hasFailed;
 
     Round(long newestRead) {
@@ -65,7 +65,7 @@ final class ReadIndexRounds {
     leadership.addListener(view -> abandonRounds());
   }
 
-  /** Starts a round unless one is in progress or about to start. */
+  /** Starts a round unless a round is in progress or about to start. */
   void beginIfIdle() {
     run(nextIfIdle());
   }
@@ -78,7 +78,7 @@ final class ReadIndexRounds {
     }
   }
 
-  /** Starts an extra round alongside those in progress. */
+  /** Starts an extra round alongside the rounds in progress. */
   void beginExtraRound() {
     run(extraRound());
   }
@@ -164,7 +164,9 @@ final class ReadIndexRounds {
     return null;
   }
 
-  /** The leader has changed. Rounds with the former one may never end, so they no longer count. */
+  /**
+   * The leader has changed. Rounds with the former leader may never end, so they no longer count.
+   */
   private synchronized void abandonRounds() {
     inFlight.clear();
     if (reads.count() > 0 && !isRetrying) {

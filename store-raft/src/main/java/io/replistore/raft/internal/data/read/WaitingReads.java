@@ -76,7 +76,7 @@ final class WaitingReads {
     return first == null ? NONE : first.number;
   }
 
-  /** The number of the newest read, whether or not it is still waiting. */
+  /** The number of the newest read, even if that read no longer waits. */
   synchronized long newest() {
     return newest;
   }

@@ -27,10 +27,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The file {@code staging/COMMITTED}, which older releases delete when they open the directory. It
- * has three records, one per sector, and the newest valid one counts. Each save overwrites the
- * first record. A power failure can tear that write, so each sync copies the record to one of the
- * other two in turn.
+ * The file {@code staging/COMMITTED}, which older releases delete when they open the directory. The
+ * file has three records, one per sector, and the newest valid record counts. Each save overwrites
+ * the first record. A power failure can tear that write, so each sync copies the record to one of
+ * the other two in turn.
  *
  * <pre>
  * cluster ID (8), incarnation (4), for each mark: index (8), term (8), or zeros; CRC32C (4)
@@ -69,7 +69,7 @@ final class CommitMarkFile implements CommitMarks.Storage {
   @GuardedBy("syncing")
   private long syncs;
 
-  /** The last record, until it is synced. */
+  /** The last record, until the next sync. */
   private final AtomicReference<byte @Nullable []> unsynced = new AtomicReference<>();
 
   private volatile boolean isClosed;

@@ -80,7 +80,7 @@ public final class DirectoryDisk implements MemberDisk {
    */
   public record Owner(String cluster, MemberId member, long clusterId, long index) {}
 
-  /** The owner of {@code directory}; empty if it has never been used. */
+  /** The owner of {@code directory}; empty if the directory has never been used. */
   public static Optional<Owner> ownerOf(Path directory) throws IOException {
     return DataDirectory.read(directory)
         .map(
@@ -93,8 +93,8 @@ public final class DirectoryDisk implements MemberDisk {
   }
 
   /**
-   * The name of the cluster that the member in {@code directory} has joined; empty if it has not
-   * joined one yet.
+   * The name of the cluster that the member in {@code directory} has joined; empty if the member
+   * has joined no cluster yet.
    *
    * @throws InvalidConfigException if the directory cannot be read
    */
@@ -108,7 +108,7 @@ public final class DirectoryDisk implements MemberDisk {
     }
   }
 
-  /** The format of {@code directory}, if that is at least 3. */
+  /** The format of {@code directory}, if the format is at least 3. */
   public static ClusterVersion versionOf(Path directory) {
     try {
       return DataDirectory.read(directory).orElseThrow().version();
@@ -141,7 +141,7 @@ public final class DirectoryDisk implements MemberDisk {
         config.rocksDbMemoryBytes());
   }
 
-  /** Creates an empty directory for {@link #adopt}. The next open deletes it. */
+  /** Creates an empty directory for {@link #adopt}. The next open deletes the directory. */
   public Path newStagingDirectory() throws IOException {
     return Files.createTempDirectory(Files.createDirectories(directory.stagingDirectory()), "");
   }
@@ -151,7 +151,7 @@ public final class DirectoryDisk implements MemberDisk {
     return DataDirectory.read(restored).orElseThrow().base();
   }
 
-  /** See {@link DataDirectory#adopt}. The Raft node loads the state when it starts. */
+  /** See {@link DataDirectory#adopt}. The Raft node loads the state at its start. */
   public void adopt(Path restored, long base) {
     try {
       directory.adopt(restored, base);

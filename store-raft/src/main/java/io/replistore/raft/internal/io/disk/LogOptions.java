@@ -52,7 +52,7 @@ final class LogOptions {
             .setMaxLogFileSize(INFO_FILE_BYTES_MAX)
             .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
             // Statistics are collected by a thread that runs on during process exit and can crash
-            // it.
+            // the process.
             .setStatsDumpPeriodSec(0)
             .setStatsPersistPeriodSec(0));
     StorageOptionsFactory.registerRocksDBColumnFamilyOptions(
@@ -68,7 +68,7 @@ final class LogOptions {
             .setForceConsistencyChecks(true));
     StorageOptionsFactory.registerRocksDBTableFormatConfig(
         RocksDBLogStorage.class,
-        // The log is read sequentially, and mostly from memory, so it needs no cache.
+        // The log is read sequentially and mostly from memory, so the log needs no cache.
         new BlockBasedTableConfig()
             .setFormatVersion(RocksDbOptions.TABLE_FORMAT_VERSION)
             .setBlockSize(BLOCK_BYTES)
@@ -79,9 +79,9 @@ final class LogOptions {
 
   /**
    * The crash recovery options for a log, and no others. An incomplete record at the end of the
-   * last write-ahead file is dropped: it was being written during the crash and was not
-   * acknowledged. Everything else was acknowledged, so the log cannot be opened if any of it is
-   * missing or unreadable.
+   * last write-ahead file is dropped: that record was being written during the crash and was not
+   * acknowledged. Everything else was acknowledged, so the log cannot be opened if any other record
+   * is missing or unreadable.
    */
   private static DBOptions recovering() {
     // By default RocksDB tolerates a truncated tail in every file. This tracks the older files'
@@ -94,9 +94,9 @@ final class LogOptions {
 
   /**
    * Lifts the limit on write-ahead files with which {@code log} was opened. RocksDB preallocates
-   * each such file in steps of that limit or of a write buffer, whichever was smaller when it
-   * created the file. So a log with few entries stays small. Without any preallocation, syncing 4
-   * KiB takes 10 % longer on ext4.
+   * each such file in steps of that limit or of a write buffer, whichever was smaller at the file's
+   * creation. So a log with few entries stays small. Without any preallocation, syncing 4 KiB takes
+   * 10 % longer on ext4.
    */
   static void afterOpen(RocksDB log) throws RocksDBException {
     limitFiles(log, WAL_BYTES_MAX);

@@ -69,9 +69,9 @@ class ReportingLogStorage extends RocksDBLogStorage {
   }
 
   /**
-   * Empties the log so that it continues at {@code nextLogIndex}. jraft would delete and recreate
-   * the database, and a crash in between would leave the member without a log. Here, each step
-   * leaves a log that is consistent with the snapshot being installed.
+   * Empties the log and continues at {@code nextLogIndex}. jraft would delete and recreate the
+   * database, and a crash in between would leave the member without a log. Here, each step leaves a
+   * log that is consistent with the snapshot being installed.
    */
   @Override
   public boolean reset(long nextLogIndex) {
@@ -201,7 +201,7 @@ class ReportingLogStorage extends RocksDBLogStorage {
   }
 
   /**
-   * See {@link MemberDisk#limitLogFiles}. Ignores small changes, because each one writes a file.
+   * See {@link MemberDisk#limitLogFiles}. Ignores small changes, because each change writes a file.
    */
   void limitFiles(long bytes) {
     long limit = Math.min(bytes, LogOptions.WAL_BYTES_MAX);

@@ -9,7 +9,7 @@ import java.util.List;
 
 /**
  * Marks each proposal that is given a log index. A leader adds the closure of an entry to this
- * queue before it appends the entry, so a proposal that fails without the mark is in no log.
+ * queue before appending the entry, so a proposal that fails without the mark is in no log.
  */
 record AppendTracker(ClosureQueue queue) implements ClosureQueue {
   /** Must be called before the node of {@code ballots} can become the leader. */

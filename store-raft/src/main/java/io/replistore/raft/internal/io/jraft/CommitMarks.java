@@ -9,8 +9,9 @@ import java.util.function.LongUnaryOperator;
  * much without a leader. The state has no write-ahead log, and falls back to its last flush.
  *
  * <p>A mark names a committed entry. A log entry with the mark's term and at most its index comes
- * from the same leader, so by Raft's log matching it is committed too, with all entries before it.
- * No other entry is replayed, and so a mark that is outdated or lost only shortens the replay.
+ * from the same leader, so by Raft's log matching that entry is committed too, as are all earlier
+ * entries. No other entry is replayed, and so a mark that is outdated or lost only shortens the
+ * replay.
  *
  * <p>A member can apply entries before its own log has stored them. The log may then end in an
  * earlier term, so each of the recent terms keeps a mark.
@@ -29,10 +30,10 @@ public final class CommitMarks {
   public interface Storage {
     List<AppliedEntry> load();
 
-    /** The marks survive a crash of the process. Called for each batch, so it must not sync. */
+    /** The marks survive a crash of the process. Called for each batch, and so must not sync. */
     void save(List<AppliedEntry> marks);
 
-    /** Lets the saved marks survive a power failure, if that is due. Blocks; any thread. */
+    /** Lets the saved marks survive a power failure, if a sync is due. Blocks; any thread. */
     default void syncIfDue() {}
   }
 
@@ -45,7 +46,7 @@ public final class CommitMarks {
    * Finds the last entry of a starting node's log that the marks prove committed; 0 if there is
    * none.
    *
-   * @param termOf the term of an entry; 0 if the log lacks it
+   * @param termOf the term of an entry; 0 if the log lacks the entry
    */
   public long findCommitted(long lastIndex, LongUnaryOperator termOf) {
     long committed = 0;
@@ -68,7 +69,7 @@ public final class CommitMarks {
   public void add(long index, long term) {
     AppliedEntry last = marks.isEmpty() ? null : marks.get(marks.size() - 1);
     if (last != null && index <= last.index()) {
-      return; // A crash during the replay must not lose the rest of it.
+      return; // A crash during the replay must not lose the marks of later entries.
     }
     if (last != null && last.term() == term) {
       marks.remove(marks.size() - 1);

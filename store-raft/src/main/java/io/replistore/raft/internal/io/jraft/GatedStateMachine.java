@@ -25,7 +25,7 @@ record GatedStateMachine(StateMachine machine, PauseGate gate) implements StateM
       return;
     }
     while (iterator.hasNext()) {
-      // The node is being closed; for it, these entries count as applied.
+      // The node is being closed, and counts these entries as applied.
       iterator.next();
     }
   }

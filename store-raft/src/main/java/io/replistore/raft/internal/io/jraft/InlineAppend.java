@@ -15,8 +15,8 @@ import java.util.concurrent.Future;
  */
 public final class InlineAppend {
   /**
-   * The largest entry or message that is processed on the network thread. Larger ones take longer
-   * to copy than a thread takes to wake up.
+   * The largest entry or message that is processed on the network thread. Larger entries take
+   * longer to copy than a thread takes to wake up.
    */
   public static final int BYTES_MAX = 64 << 10;
 
@@ -57,7 +57,9 @@ public final class InlineAppend {
     return queue == null || !queue.hasAvailableCapacity(queue.getBufferSize());
   }
 
-  /** Whether {@code replicator} has sent all entries and the log will no longer wake it. */
+  /**
+   * Whether {@code replicator} has sent all entries and the log will no longer wake the replicator.
+   */
   private static boolean takeOverWaking(ThreadId replicator) {
     if (!tryLock(replicator)) {
       return false;

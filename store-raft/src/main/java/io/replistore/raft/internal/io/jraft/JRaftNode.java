@@ -66,7 +66,7 @@ public final class JRaftNode implements AutoCloseable {
    * @param gate pauses its timers and state machine calls
    * @param client sends requests to other members
    * @param notices sends requests that need no response
-   * @param onLoaded called when the node has loaded its log and snapshot, before it participates in
+   * @param onLoaded called when the node has loaded its log and snapshot, before participating in
    *     Raft
    * @param logListener notified of log events, on any thread
    */
@@ -155,8 +155,8 @@ public final class JRaftNode implements AutoCloseable {
   }
 
   /**
-   * Called when {@code loaded} requests its client. This is the only point at which it has read its
-   * disk and its resume position can still be set.
+   * Called when {@code loaded} requests its client. Only at this point has the node read its disk
+   * while its resume position can still be set.
    */
   private static RpcClient clientFor(GuardedNode loaded, Environment around) {
     FailStop.watch(loaded);
@@ -187,8 +187,8 @@ public final class JRaftNode implements AutoCloseable {
   }
 
   /**
-   * The node's role when it is not the leader. Only the member's life cycle reports {@link
-   * Role#STOPPED}, because a failed node stops before the member knows the cause.
+   * The node's role while not leading. Only the member's life cycle reports {@link Role#STOPPED},
+   * because a failed node stops before the member knows the cause.
    */
   public Role idleRole() {
     if (node.getNodeState() == State.STATE_CANDIDATE) {
@@ -198,8 +198,8 @@ public final class JRaftNode implements AutoCloseable {
   }
 
   /**
-   * Starts a leadership transfer to the best of the {@link #successors}; returns whether it
-   * started.
+   * Starts a leadership transfer to the best of the {@link #successors}; returns whether the
+   * transfer started.
    */
   public boolean transfer() {
     return transferToAnyOf(members.voters());
@@ -211,7 +211,7 @@ public final class JRaftNode implements AutoCloseable {
         && successors(voters).stream().map(Successor::id).anyMatch(this::transferLeadershipTo);
   }
 
-  /** Those of {@code voters} that respond to this leader, best first. Never blocks. */
+  /** The {@code voters} that respond to this leader, best first. Never blocks. */
   public List<Successor> successors(List<MemberId> voters) {
     return voters.stream()
         .filter(id -> !id.equals(members.self()) && isResponding(id))
@@ -226,8 +226,8 @@ public final class JRaftNode implements AutoCloseable {
   }
 
   /**
-   * Whether this node still leads although it has had no quorum for {@code duration}. It cannot
-   * step down while a thread that waits for the disk holds its lock. Never blocks.
+   * Whether this node still leads after {@code duration} without a quorum. A node cannot step down
+   * while a thread that waits for the disk holds the node's lock. Never blocks.
    */
   public boolean leadsWithoutQuorumFor(Duration duration) {
     List<MemberId> voters = members.voters();
@@ -296,8 +296,8 @@ public final class JRaftNode implements AutoCloseable {
   }
 
   /**
-   * Sends a heartbeat that names {@code entry} as the previous one. jraft's own heartbeats name the
-   * last acknowledged entry, so a follower that is still syncing could not commit. The notice
+   * Sends a heartbeat that names {@code entry} as the previous entry. jraft's own heartbeats name
+   * the last acknowledged entry, so a follower that is still syncing could not commit. The notice
    * follows the entry on its connection, and a follower that lacks the entry ignores the notice.
    */
   void announceCommit(MemberId to, CommitPoint entry) {
@@ -331,12 +331,12 @@ public final class JRaftNode implements AutoCloseable {
     return new ReadIndex(node, progress(), completer, blocking);
   }
 
-  /** The node's components; only available once it has started. */
+  /** The node's components; only available once the node has started. */
   public NodeProgress progress() {
     return Objects.requireNonNull(progress, "not started");
   }
 
-  /** Whether it is fetching or loading the leader's snapshot. Never blocks. */
+  /** Whether the node is fetching or loading the leader's snapshot. Never blocks. */
   public boolean isInstallingSnapshot() {
     return node.snapshotExecutor() != null && node.snapshotExecutor().isInstallingSnapshot();
   }
@@ -382,7 +382,7 @@ public final class JRaftNode implements AutoCloseable {
     return progress().canLockReplicator(peerId(id));
   }
 
-  /** Starts a leadership transfer to {@code id}; returns whether it started. */
+  /** Starts a leadership transfer to {@code id}; returns whether the transfer started. */
   public boolean transferLeadershipTo(MemberId id) {
     return canLockReplicator(id) && node.transferLeadershipTo(peerId(id)).isOk();
   }
@@ -406,8 +406,8 @@ public final class JRaftNode implements AutoCloseable {
   }
 
   /**
-   * The durable index of this closed node, or 0 if it is unknown. After a write that failed or did
-   * not finish, jraft's disk index can name a conflicting entry that is already truncated.
+   * The durable index of this closed node, or 0 if the index is unknown. After a write that failed
+   * or did not finish, jraft's disk index can name a conflicting entry that is already truncated.
    */
   public long durableIndexAtClose() {
     return isDrained && !progress().hasLogFailed() ? progress().durableIndex() : 0;

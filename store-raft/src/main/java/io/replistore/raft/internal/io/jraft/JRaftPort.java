@@ -14,8 +14,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Proposes commands and requests read indexes at a Raft node. For each failure it reports whether
- * the command may be in the log.
+ * Proposes commands and requests read indexes at a Raft node. For each failure, the port reports
+ * whether the command may be in the log.
  */
 public final class JRaftPort implements RaftPort {
   private final Executor completer;
@@ -38,7 +38,7 @@ public final class JRaftPort implements RaftPort {
     this.logBytesMax = logBytesMax;
   }
 
-  /** Sets the node. Without one, proposals and reads fail. */
+  /** Sets the node. Without a node, proposals and reads fail. */
   public void connect(@Nullable JRaftNode to) {
     node = to;
     reads = to == null ? null : to.readIndex(completer, blocking);
@@ -84,7 +84,7 @@ public final class JRaftPort implements RaftPort {
     }
   }
 
-  /** What this member knows to be committed; null if it has no node. */
+  /** What this member knows to be committed; null without a node. */
   public @Nullable CommitPoint commitPoint() {
     JRaftNode target = node;
     return target == null ? null : target.commitPoint();
@@ -121,7 +121,10 @@ public final class JRaftPort implements RaftPort {
     return proposed.get();
   }
 
-  /** Attached to a proposal until it is applied, so that its listener can be called. */
+  /**
+   * Attached to a proposal until the entry is applied, so that the proposal's listener can be
+   * called.
+   */
   public final class ProposalClosure implements Closure {
     private final ByteBuffer entry;
     private final EntryListener listener;

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Restarts the replicators of a Raft node, for which jraft has no API.
  *
- * @param node null before it has started
+ * @param node supplies null until the node has started
  * @param handover lets the other members vote for another leader
  * @param emptyEntry proposes a no-op entry
  */

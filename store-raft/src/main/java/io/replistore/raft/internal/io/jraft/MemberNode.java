@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A member's Raft node as other components see it: absent until it has started. */
+/** A member's Raft node for other components: absent until the node has started. */
 public final class MemberNode implements Supplier<@Nullable JRaftNode>, Prober.Self {
   private static final Logger log = LoggerFactory.getLogger(MemberNode.class);
   private static final long SYNC_POLL_NANOS = 100_000_000;
@@ -56,7 +56,7 @@ public final class MemberNode implements Supplier<@Nullable JRaftNode>, Prober.S
 
   public void onStarted(JRaftNode node) {
     started = node;
-    node.onTable(context.config()); // it may have applied entries while it started
+    node.onTable(context.config()); // The node may have applied entries during its start.
     whenStarted.complete(node);
   }
 
@@ -112,7 +112,7 @@ public final class MemberNode implements Supplier<@Nullable JRaftNode>, Prober.S
     return running == null ? 0 : running.progress().committedIndex();
   }
 
-  /** The newest entry that was applied, whether it changes the data or not. */
+  /** The newest entry that was applied, even if the entry changed no data. */
   public long appliedIndex() {
     JRaftNode running = started;
     return running == null ? 0 : running.progress().appliedIndex();
@@ -124,7 +124,7 @@ public final class MemberNode implements Supplier<@Nullable JRaftNode>, Prober.S
 
   /**
    * Whether the node is still applying entries that this member had applied before a crash. The
-   * state's own index would not do, because it advances before a batch is readable.
+   * state's own index would not do, because that index advances before a batch is readable.
    */
   public boolean isReplaying() {
     return appliedIndex() < marks.replayIndex();
@@ -153,7 +153,7 @@ public final class MemberNode implements Supplier<@Nullable JRaftNode>, Prober.S
     }
   }
 
-  /** Stops this member because it was removed from the cluster. Any thread; idempotent. */
+  /** Stops this member after its removal from the cluster. Any thread; idempotent. */
   @Override
   public void onRemoved() {
     if (isRemoved.compareAndSet(false, true)) {
@@ -164,7 +164,7 @@ public final class MemberNode implements Supplier<@Nullable JRaftNode>, Prober.S
     }
   }
 
-  /** Suspends this member for a repair, or else stops it. Any thread; idempotent. */
+  /** Suspends this member for a repair, or else stops the member. Any thread; idempotent. */
   @Override
   public void onReplaced() {
     if (!onObsolete.test(removal())) {

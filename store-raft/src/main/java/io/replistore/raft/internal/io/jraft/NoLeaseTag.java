@@ -6,8 +6,8 @@ import io.replistore.raft.shaded.protobuf.UnknownFieldSet;
 
 /**
  * A leader's statement that it holds no leader lease in its term, so that {@link CrashFailover} may
- * replace it at any moment. The tag is an unknown protobuf field, which older releases ignore and
- * never send.
+ * replace that leader at any moment. The tag is an unknown protobuf field, which older releases
+ * ignore and never send.
  */
 public final class NoLeaseTag {
   /** Unique among our fields in Raft messages. */

@@ -10,7 +10,7 @@ import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.Nullable;
 
-/** Submits proposals to a Raft node, in order, until it is shut down. */
+/** Submits proposals to a Raft node, in order, until the node is shut down. */
 final class NodeInbox {
   private final GuardedNode node;
 
@@ -44,7 +44,7 @@ final class NodeInbox {
     try {
       unlessClosed(task, () -> appendOrEnqueue(task));
     } catch (RuntimeException | Error e) {
-      // No caller would catch this, and a follower may be waiting for the entry.
+      // No caller would catch this failure, and a follower may be waiting for the entry.
       FailStop.stop(node, e);
     }
   }

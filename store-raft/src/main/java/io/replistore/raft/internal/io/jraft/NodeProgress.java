@@ -30,7 +30,7 @@ import java.util.function.LongSupplier;
  */
 public record NodeProgress(
     BallotBox ballots, FSMCaller applier, LogManager log, ReplicatorGroup replicators) {
-  /** Much longer than it takes to send what is in memory. */
+  /** Much longer than a replicator needs to send the entries in memory. */
   private static final long BUSY_MILLIS_MAX = 100;
 
   /** The components of {@code node}, which must have loaded its log and snapshot. */
@@ -40,7 +40,7 @@ public record NodeProgress(
   }
 
   /**
-   * The newest entry that this node knows to be committed. Other members may know of newer ones.
+   * The newest entry that this node knows to be committed. Other members may know of newer entries.
    */
   public long committedIndex() {
     return ballots.getLastCommittedIndex();
@@ -48,12 +48,12 @@ public record NodeProgress(
 
   /**
    * Makes a starting node resume after {@code index}, the last entry already reflected in the
-   * member's data. By default it would reread all entries since the last snapshot, only to skip
-   * them.
+   * member's data. By default the node would reread all entries since the last snapshot, only to
+   * skip them.
    *
-   * <p>After a crash the log can lack entries that were applied, or hold different ones in their
-   * place. If it has the entry with this exact term, it has all earlier entries too. Otherwise, or
-   * if the entry holds no command, this does nothing.
+   * <p>After a crash the log can lack entries that were applied, or hold different entries in their
+   * place. A log that has the entry with this exact term has all earlier entries too. Otherwise, or
+   * if the entry holds no command, this method does nothing.
    *
    * @param term the term of that entry
    * @return the number of entries skipped
@@ -63,7 +63,7 @@ public record NodeProgress(
     if (index <= begin || !(applier instanceof FSMCallerImpl caller)) {
       return 0;
     }
-    // Only an iterator can set the applied index. This one points at the last applied entry.
+    // Only an iterator can set the applied index. This iterator points at the last applied entry.
     IteratorImpl last =
         new IteratorImpl(caller, log, List.of(), 0, index - 1, index, new AtomicLong());
     boolean isSame = last.isGood() && last.entry().getId().getTerm() == term;
@@ -72,8 +72,8 @@ public record NodeProgress(
 
   /**
    * Resets a starting node's commit index to its applied index. With a single voter, jraft treats
-   * the whole log as committed, also on the other members, which would then not apply it until they
-   * receive a newer entry.
+   * the whole log as committed, also on the other members, which would then not apply the log until
+   * they receive a newer entry.
    */
   public void awaitCommits() {
     BallotBoxOptions options = ballots.options();
@@ -93,9 +93,10 @@ public record NodeProgress(
   }
 
   /**
-   * The newest unapplied configuration entry that is followed by another one of the same term, or
-   * else the applied index. A leader appends a configuration entry only after its previous one has
-   * committed. A member enters the table at least one configuration before it becomes a voter.
+   * The newest unapplied configuration entry that is followed by another configuration entry of the
+   * same term, or else the applied index. A leader appends a configuration entry only after its
+   * previous configuration entry has committed. A member enters the table at least one
+   * configuration before becoming a voter.
    */
   private long committedConfigurationIndex() {
     long applied = appliedIndex();
@@ -112,7 +113,7 @@ public record NodeProgress(
 
   /**
    * Truncates the log up to the last snapshot, also on disk. jraft truncates after each snapshot,
-   * but skips that if the node is closing by then.
+   * but skips the truncation if the node is closing by then.
    */
   public void truncateLog() {
     log.clearBufferedLogs();
@@ -134,7 +135,7 @@ public record NodeProgress(
     return Math.max(0, lastIndex() - log.getFirstLogIndex() + 1);
   }
 
-  /** The term of an entry of the log; 0 if it is not there. */
+  /** The term of an entry of the log; 0 if the log lacks the entry. */
   public long termOf(long index) {
     return log.getTerm(index);
   }
@@ -154,7 +155,7 @@ public record NodeProgress(
   }
 
   /**
-   * An entry that is committed and that is, like all entries before it, durable on this member's
+   * An entry that is committed and that is, like all earlier entries, durable on this member's
    * disk.
    */
   public long durableIndex() {
@@ -172,7 +173,7 @@ public record NodeProgress(
 
   /**
    * The approximate size of the entries that must still be written to the log or applied. Excludes
-   * those that are only on disk, after a restart or an eviction. Never blocks.
+   * entries that are only on disk, after a restart or an eviction. Never blocks.
    */
   public long pendingBytes() {
     return log instanceof LogManagerImpl manager ? manager.memoryBytes() : 0;
@@ -231,7 +232,7 @@ public record NodeProgress(
     return replicator != null && cut > 0 && Replicator.getNextIndexUnsafe(replicator) <= cut + 1;
   }
 
-  /** Whether the log no longer has the entry that precedes the next one for {@code peer}. */
+  /** Whether the log no longer has the entry that precedes the next entry for {@code peer}. */
   boolean needsSnapshot(PeerId peer) {
     ThreadId replicator = replicators.getReplicator(peer);
     return replicator != null
@@ -257,8 +258,8 @@ public record NodeProgress(
 
   /**
    * Whether a response from the follower {@code peer} can be handled without blocking: no thread is
-   * sending to it and, unless this is a heartbeat response, it has been sent all entries and the
-   * apply queue has space for what the response commits.
+   * sending to the follower and, unless this is a heartbeat response, the follower has been sent
+   * all entries and the apply queue has space for what the response commits.
    */
   boolean isFree(PeerId peer, boolean isHeartbeat) {
     ThreadId replicator = replicators.getReplicator(peer);
@@ -269,9 +270,9 @@ public record NodeProgress(
   }
 
   /**
-   * Whether the replicator of the follower {@code peer} can be locked soon. One that is reading old
-   * entries from a stalled disk cannot, and any thread that needs it stalls too, holding the node's
-   * lock if it is stopping the replicator or transferring leadership.
+   * Whether the replicator of the follower {@code peer} can be locked soon. A replicator that is
+   * reading old entries from a stalled disk cannot, and any thread that needs the replicator stalls
+   * too, and holds the node's lock while stopping the replicator or transferring leadership.
    */
   boolean canLockReplicator(PeerId peer) {
     ThreadId replicator = replicators.getReplicator(peer);
@@ -289,7 +290,7 @@ public record NodeProgress(
 
   /**
    * How many entries of this leader's log {@code peer} has not acknowledged. Never waits for a
-   * thread that is sending it entries.
+   * thread that is sending entries to that peer.
    */
   long entriesMissingAt(PeerId peer) {
     ThreadId replicator = replicators.getReplicator(peer);

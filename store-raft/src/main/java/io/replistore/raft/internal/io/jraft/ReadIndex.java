@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * Implements ReadIndex: a quorum confirms the leader, which returns its commit index from before
  * the round. A read may start once this member has applied that index.
  *
- * <p>jraft's own service first batches requests on a dedicated thread. That is unnecessary here,
- * because each request already represents all waiting reads.
+ * <p>jraft's own service first batches requests on a dedicated thread. Such batching is unnecessary
+ * here, because each request already represents all waiting reads.
  */
 final class ReadIndex {
   private static final long NONE = -1;

@@ -35,7 +35,7 @@ final class ReceivedEntries {
     this.onCommitted = onCommitted;
   }
 
-  /** The node has accepted the entries of {@code append}, and is writing them. */
+  /** The node has accepted the entries of {@code append}, and is writing them to its log. */
   void onAccepted(AppendEntriesRequest append) {
     last = new LogId(append.getPrevLogIndex() + append.getEntriesCount(), append.getTerm());
     advanceTo(Objects.requireNonNull(reported.get()));
