@@ -210,8 +210,7 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
     }
 
     PeerRoutes routes =
-        new PeerRoutes(
-            context, state, requests, control, space.guard(), transfers, base.attributes());
+        new PeerRoutes(state, requests, control, space.guard(), transfers, base.attributes());
     MemberConnections opened =
         new MemberConnections(
             context,

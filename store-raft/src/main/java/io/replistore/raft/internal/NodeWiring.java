@@ -123,7 +123,7 @@ record NodeWiring(
     client.observeHeartbeats(
         (from, response) -> {
           created.fitness().onResponse(from, response);
-          control.resignation().check();
+          control.onHeartbeatResponse();
         });
     clusterId.onLoaded(
         loaded.bootstrapLog(created::currentTerm, base.disk().baseIndex()),
