@@ -1,12 +1,16 @@
 package io.replistore.raft.internal.control.corruption;
 
+import io.replistore.api.cluster.Alarm;
 import io.replistore.api.cluster.MemberId;
+import io.replistore.core.internal.common.duty.Duty;
+import io.replistore.core.internal.engine.state.LocalState;
 import io.replistore.core.internal.store.codec.StoreMeta;
 import io.replistore.core.time.Ticker;
 import io.replistore.raft.internal.common.context.LeaderTracker;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.context.Retries;
+import io.replistore.raft.internal.common.peers.KnownPeers;
 import io.replistore.raft.internal.common.wire.CheckCodec;
 import io.replistore.raft.internal.common.wire.CheckCodec.Result;
 import io.replistore.raft.internal.common.wire.CheckCodec.Round;
@@ -38,7 +42,12 @@ final class CheckCoordinator {
   private final MemberContext context;
   private final Members members;
   private final Ticker ticker;
-  private final CorruptionCheck local;
+  private final LocalState state;
+  private final Standing standing;
+  private final KnownPeers peers;
+  private final Duty duty;
+  private final LocalScans scans;
+  private final CheckCalls calls;
   private final Executor loop;
 
   // Only used by the control loop.
@@ -46,18 +55,31 @@ final class CheckCoordinator {
   private boolean isRunning;
   private long notBeforeNanos;
 
-  CheckCoordinator(MemberContext context, CorruptionCheck local, Executor loop) {
+  CheckCoordinator(
+      MemberContext context,
+      LocalState state,
+      Standing standing,
+      KnownPeers peers,
+      Duty duty,
+      LocalScans scans,
+      CheckCalls calls,
+      Executor loop) {
     this.loop = loop;
     this.context = context;
     this.members = context.members();
     this.ticker = context.ticker();
-    this.local = local;
+    this.state = state;
+    this.standing = standing;
+    this.peers = peers;
+    this.duty = duty;
+    this.scans = scans;
+    this.calls = calls;
     this.notBeforeNanos = ticker.nanos();
   }
 
   /**
-   * Requests a check, unless one is running. Completes when it is over, or will not be soon. Any
-   * thread.
+   * Requests a check, unless one is running. Completes when the check is over, or will not be soon.
+   * Any thread.
    */
   CompletableFuture<Void> request() {
     return CompletableFuture.completedFuture(this)
@@ -95,13 +117,24 @@ final class CheckCoordinator {
 
   /** After a failover the members still have the scans of the previous leader's round. */
   private Round firstRound() {
-    return local.unfinished().orElseGet(() -> newRound(Set.of()));
+    return scans.unfinished().orElseGet(() -> newRound(Set.of()));
   }
 
   private Round newRound(Set<MemberId> suspects) {
-    StoreMeta meta = local.meta();
-    long id = Round.idOf(ThreadLocalRandom.current().nextLong(), local.isOverdueElsewhere());
+    StoreMeta meta = state.store().meta();
+    long id = Round.idOf(ThreadLocalRandom.current().nextLong(), isOverdueElsewhere());
     return new Round(id, meta.appliedIndex(), meta.revision(), meta.compactRevision(), suspects);
+  }
+
+  /**
+   * Whether the check is overdue for a follower only, whose processes may be too short-lived for
+   * the others' throttled scans. The gap between checks still limits the cost.
+   */
+  private boolean isOverdueElsewhere() {
+    return !duty.isOverdue()
+        && members.others().stream()
+            .flatMap(id -> peers.get(id).report().stream())
+            .anyMatch(report -> report.alarms().contains(Alarm.DATA_UNVERIFIED));
   }
 
   private CompletableFuture<Void> run(Round round, LeaderTracker.View view) {
@@ -112,7 +145,7 @@ final class CheckCoordinator {
         new HashPoll(
             ticker,
             context.timing().retries()::soon,
-            id -> local.send(id, round).thenApply(CheckCodec::decodeProgress),
+            id -> calls.send(id, round).thenApply(CheckCodec::decodeProgress),
             () -> isLeadingIn(view));
     return poll.collect(everyone())
         .thenApply(
@@ -122,17 +155,18 @@ final class CheckCoordinator {
 
   /**
    * The members that must agree before copies count without a majority of witnesses. A learner that
-   * is down delays this only if it is likely to matter: during a dispute, or beside few voters.
+   * is down delays the acceptance only if that learner is likely to matter: during a dispute, or
+   * beside few voters.
    */
   private List<MemberId> required() {
-    return local.isDisputed() || members.voters().size() < 3 ? everyone() : members.voters();
+    return standing.isDisputed() || members.voters().size() < 3 ? everyone() : members.voters();
   }
 
   private boolean isLeadingIn(LeaderTracker.View view) {
     return view.isLeading() && view.equals(context.leadership().view());
   }
 
-  /** This member comes last, because a result may stop it. */
+  /** This member comes last, because a result may stop its receiver. */
   private List<MemberId> everyone() {
     List<MemberId> all = new ArrayList<>(members.others());
     all.add(members.self());
@@ -151,7 +185,7 @@ final class CheckCoordinator {
         members.cluster(),
         round.revision(),
         verdict.kind(),
-        CorruptionCheck.describe(result),
+        ResultHandler.describe(result),
         everyone.stream().filter(id -> !result.hashes().containsKey(id)).toList());
     if (verdict.kind() == Verdict.Kind.UNCONFIRMED) {
       Set<MemberId> suspects = new HashSet<>(round.suspects());
@@ -161,7 +195,7 @@ final class CheckCoordinator {
     // A member that misses the result remains due, and asks for another check.
     everyone.forEach(
         id -> {
-          CompletableFuture<?> unused = local.send(id, result);
+          CompletableFuture<?> unused = calls.send(id, result);
         });
     return CompletableFuture.completedFuture(null);
   }
