@@ -13,7 +13,6 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.error.RaftException;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequestClosure;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
-import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.ErrorResponse;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotRequest;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotResponse;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexRequest;
@@ -28,7 +27,6 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.util.ThreadId;
 import io.replistore.raft.shaded.protobuf.Message;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -48,7 +46,8 @@ public final class GuardedNode extends VotingNode {
           index -> logManager().getTerm(index),
           this::committedIndex,
           index -> ballotBox().setLastCommittedIndex(index));
-  private final RejectedAppend rejected = new RejectedAppend();
+  private final AppendBackpressure backpressure =
+      new AppendBackpressure(this::logManager, this::evictEntriesIfNothingToApply);
   private final LeaderLease lease;
   private final ThreadFailures failures = ThreadFailures.current();
   private final AdaptiveElectionTimeout electionTimeout;
@@ -57,8 +56,6 @@ public final class GuardedNode extends VotingNode {
   private volatile boolean isVoter = true;
   private volatile Runnable onSnapshotInstalled = () -> {};
   private volatile Optional<HistoryGuard> history = Optional.empty();
-  private volatile LongPredicate hasSpace = bytes -> true;
-  private volatile LongConsumer takeSpace = bytes -> {};
   private volatile Supplier<Future<?>> snapshotRefresh = super::refreshSnapshot;
 
   /**
@@ -166,8 +163,7 @@ public final class GuardedNode extends VotingNode {
    * busy member. {@code take} gets the size of the other entries.
    */
   public void guardSpace(LongPredicate fits, LongConsumer take) {
-    hasSpace = fits;
-    takeSpace = take;
+    backpressure.guardSpace(fits, take);
   }
 
   /** {@code refresh} starts a snapshot if the last one is outdated, without blocking. */
@@ -182,17 +178,6 @@ public final class GuardedNode extends VotingNode {
 
   Optional<HistoryGuard> history() {
     return history;
-  }
-
-  /**
-   * After a rejection, the leader's pipeline has requests that leave a gap, and requests that
-   * repeat entries. They must not use up the space that the next new entries need.
-   */
-  private boolean extendsLog(AppendEntriesRequest request) {
-    LogManagerImpl log = logManager();
-    long last = log == null ? 0 : log.getLastLogIndex();
-    long previous = request.getPrevLogIndex();
-    return previous <= last && last < previous + request.getEntriesCount();
   }
 
   private static Message diverged(Message response) {
@@ -220,9 +205,9 @@ public final class GuardedNode extends VotingNode {
       Message rejection = append(request, done);
       if (rejection == null) {
         received.onAccepted(request);
-        rejected.onAccepted();
-      } else if (isBusy(rejection)) {
-        rejected.onRejected(request);
+        backpressure.onAccepted();
+      } else {
+        backpressure.onRejected(request, rejection);
       }
       return rejection;
     }
@@ -231,45 +216,18 @@ public final class GuardedNode extends VotingNode {
       received.expect(new CommitPoint(request.getCommittedIndex(), request.getTerm()));
     }
     Message response = respondWithoutEntries(request, done);
-    return !isHeartbeat(request) && isConfirmation(response) && wouldRejectResend(request)
-        ? busy()
+    return !isHeartbeat(request)
+            && isConfirmation(response)
+            && backpressure.wouldRejectResend(request)
+        ? AppendBackpressure.busy()
         : fitness().addOwn(response);
   }
 
   /** Returns the rejection, or null if {@code done} gets the response. */
   private @Nullable Message append(AppendEntriesRequest request, RpcRequestClosure done) {
-    long bytes = request.getData().size();
-    boolean needsSpace = extendsLog(request);
-    boolean lacksSpace = needsSpace && !hasSpace.test(bytes);
-    evictEntriesIfStuck(lacksSpace);
-    if (lacksSpace) {
-      return busy();
-    }
-    if (needsSpace) {
-      takeSpace.accept(bytes);
-    }
-    return super.handleAppendEntriesRequest(request, new Acknowledgement(done));
-  }
-
-  private boolean wouldRejectResend(AppendEntriesRequest probe) {
-    OptionalLong bytes = rejected.onProbe(probe);
-    if (bytes.isEmpty()) {
-      return false;
-    }
-    boolean lacksSpace = !hasSpace.test(bytes.getAsLong());
-    evictEntriesIfStuck(lacksSpace);
-    return lacksSpace || !logManager().hasAvailableCapacityToAppendEntries(1);
-  }
-
-  private static Message busy() {
-    return RpcFactoryHelper.responseFactory()
-        .newResponse(
-            AppendEntriesResponse.getDefaultInstance(), RaftError.EBUSY, "The log does not fit.");
-  }
-
-  private static boolean isBusy(Message reply) {
-    return reply instanceof ErrorResponse error
-        && error.getErrorCode() == RaftError.EBUSY.getNumber();
+    return backpressure.admit(request)
+        ? super.handleAppendEntriesRequest(request, new Acknowledgement(done))
+        : AppendBackpressure.busy();
   }
 
   private Message respondWithoutEntries(AppendEntriesRequest request, RpcRequestClosure done) {
@@ -285,27 +243,15 @@ public final class GuardedNode extends VotingNode {
         : super.handleAppendEntriesRequest(request, done);
   }
 
-  /**
-   * A follower rejects appends while its unapplied entries exceed their share of the memory or of
-   * the free space. That is backpressure as long as it has committed entries to apply. Otherwise
-   * only another append can commit or truncate them, so they are evicted and read from disk when
-   * needed.
-   *
-   * @param lacksSpace whether the append is rejected for space; a needless eviction only costs
-   *     reads
-   */
-  private void evictEntriesIfStuck(boolean lacksSpace) {
-    LogManagerImpl log = logManager();
-    if (log != null && (lacksSpace || !log.hasAvailableCapacityToAppendEntries(1))) {
-      writeLock.lock();
-      try {
-        NodeProgress progress = NodeProgress.of(this);
-        if (progress.appliedIndex() >= progress.committedIndex()) {
-          log.evictWrittenEntries();
-        }
-      } finally {
-        writeLock.unlock();
+  private void evictEntriesIfNothingToApply(LogManagerImpl log) {
+    writeLock.lock();
+    try {
+      NodeProgress progress = NodeProgress.of(this);
+      if (progress.appliedIndex() >= progress.committedIndex()) {
+        log.evictWrittenEntries();
       }
+    } finally {
+      writeLock.unlock();
     }
   }
 
