@@ -27,8 +27,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -57,15 +55,6 @@ final class DataDirectory implements AutoCloseable {
   /** A marker file that exists while the content is incomplete. */
   static final String FILLING = "FILLING";
 
-  /** jraft's directory name for a complete snapshot. */
-  private static final Pattern SNAPSHOT = Pattern.compile("snapshot_([0-9]{1,19})");
-
-  /**
-   * jraft's directory name for a snapshot that is being written or received. jraft removes
-   * leftovers, but only after the state is opened, which may need the space.
-   */
-  private static final String UNFINISHED = "temp";
-
   /** The names of the subdirectories and files with a member's data; IDENTITY is the last. */
   static final List<String> CONTENT = List.of("log", "meta", "snapshot", "state", "IDENTITY");
 
@@ -75,6 +64,7 @@ final class DataDirectory implements AutoCloseable {
   private final Path root;
   private final DirectoryLock lock;
   private final UpgradeFile upgrade;
+  private final SnapshotDirectory snapshots;
 
   /**
    * The current identity, which may be ahead of the IDENTITY file. Updated only under this object's
@@ -92,6 +82,7 @@ final class DataDirectory implements AutoCloseable {
     this.root = root;
     this.lock = lock;
     this.upgrade = new UpgradeFile(stagingDirectory());
+    this.snapshots = new SnapshotDirectory(snapshotDirectory());
   }
 
   /**
@@ -110,7 +101,7 @@ final class DataDirectory implements AutoCloseable {
           FreeSpace.of(root).ifPresent(new SpaceReserve(root)::releaseIfNeeded);
           directory.identify(cluster, member);
           Quarantine.check(directory.metaDirectory(), member);
-          DurableFiles.deleteTree(directory.snapshotDirectory().resolve(UNFINISHED));
+          directory.snapshots.deleteUnfinished();
           directory.finishAdoption();
           directory.clearStaging();
           directory.upgrade.load(directory.identity.version());
@@ -478,7 +469,7 @@ final class DataDirectory implements AutoCloseable {
   }
 
   long unfinishedSnapshotBytes() {
-    return DirectoryFiles.bytesBelow(snapshotDirectory().resolve(UNFINISHED));
+    return snapshots.unfinishedBytes();
   }
 
   /** The approximate size of the log files, which may change at any time. */
@@ -492,19 +483,7 @@ final class DataDirectory implements AutoCloseable {
 
   /** The last index in the newest snapshot, 0 without one. */
   long newestSnapshotIndex() {
-    if (!Files.exists(snapshotDirectory())) {
-      return 0;
-    }
-    try (Stream<Path> snapshots = Files.list(snapshotDirectory())) {
-      return snapshots
-          .map(path -> SNAPSHOT.matcher(String.valueOf(path.getFileName())))
-          .filter(Matcher::matches)
-          .mapToLong(name -> Long.parseLong(name.group(1)))
-          .max()
-          .orElse(0);
-    } catch (IOException e) {
-      throw new StorageException("cannot list snapshots", e);
-    }
+    return snapshots.newestIndex();
   }
 
   /** Releases the directory. Idempotent. */
