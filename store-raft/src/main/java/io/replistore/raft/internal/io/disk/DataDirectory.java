@@ -88,10 +88,10 @@ final class DataDirectory implements AutoCloseable {
   /**
    * Locks the directory, creating it on first start.
    *
-   * @throws InvalidConfigException if it cannot be created or written
-   * @throws DataDirectoryInUseException if another store has it open
-   * @throws DataDirectoryMismatchException if it belongs to another member or cluster
-   * @throws UnsupportedFormatException if a newer release wrote it
+   * @throws InvalidConfigException if the directory cannot be created or written
+   * @throws DataDirectoryInUseException if another store has the directory open
+   * @throws DataDirectoryMismatchException if the directory belongs to another member or cluster
+   * @throws UnsupportedFormatException if a newer release wrote the directory
    * @throws CorruptionException if its identity cannot be read
    */
   static DataDirectory open(Path root, String cluster, MemberId member) {
@@ -110,13 +110,13 @@ final class DataDirectory implements AutoCloseable {
 
   /**
    * Locks an empty or unused directory, or one left by an interrupted restore, in order to fill it.
-   * It cannot be opened until {@link #finishFilling}.
+   * The directory cannot be opened until {@link #finishFilling}.
    *
-   * @throws InvalidConfigException if it contains data or cannot be written
+   * @throws InvalidConfigException if the directory contains data or cannot be written
    */
   static DataDirectory fill(Path root, String cluster, MemberId member) {
     try {
-      OwnerOnly.createDirectory(root); // It will hold everything that the backup holds.
+      OwnerOnly.createDirectory(root); // The directory will hold all of the backup.
     } catch (IOException e) {
       throw unusable(root, e);
     }
@@ -152,7 +152,7 @@ final class DataDirectory implements AutoCloseable {
         throw e;
       }
     } catch (IOException e) {
-      // A full disk is temporary, so a member that reopens must not take it for a wrong option.
+      // A full disk is temporary, so a member that reopens must not report a wrong option.
       throw FreeSpace.isReportedFull(e)
           ? new StorageException("cannot open the data directory " + root, e)
           : unusable(root, e);
@@ -291,7 +291,7 @@ final class DataDirectory implements AutoCloseable {
     check(identity, cluster, member);
   }
 
-  /** The directory's identity; empty if it has never been used. */
+  /** The directory's identity; empty if the directory has never been used. */
   static Optional<DirectoryIdentity> read(Path root) throws IOException {
     Path file = root.resolve("IDENTITY");
     try {
@@ -302,7 +302,7 @@ final class DataDirectory implements AutoCloseable {
     }
   }
 
-  /** Throws if there is data without an IDENTITY, because it may belong to another member. */
+  /** Throws if there is data without an IDENTITY, because the data may belong to another member. */
   private void requireEmpty() {
     if (parts().stream().anyMatch(Files::exists)) {
       throw new CorruptionException(
@@ -382,7 +382,7 @@ final class DataDirectory implements AutoCloseable {
   }
 
   /**
-   * Notes that the member is in {@code term}, which must already be durable. It is written to
+   * Notes that the member is in {@code term}, which must already be durable. The term is written to
    * IDENTITY with the next change or at the next start, which saves one write per vote. The first
    * term is written immediately, so that a missing vote file is detected from then on.
    */
@@ -424,8 +424,8 @@ final class DataDirectory implements AutoCloseable {
   }
 
   /**
-   * Raises the format to that of {@code version}, if it is older. Any thread; may block on disk
-   * I/O.
+   * Raises the format to that of {@code version}, if the current format is older. Any thread; may
+   * block on disk I/O.
    */
   synchronized void recordVersion(ClusterVersion version) {
     if (identity.with(version).version() != identity.version()) {

@@ -59,7 +59,7 @@ public final class GuardedNode extends VotingNode {
   private volatile Supplier<Future<?>> snapshotRefresh = super::refreshSnapshot;
 
   /**
-   * The node does nothing until {@link JRaftNode#start} initializes it.
+   * The node does nothing until {@link JRaftNode#start} has run.
    *
    * @param guard enforces leader lease promises; empty if no leader relies on them
    * @param lease ends when leadership is transferred
@@ -98,8 +98,8 @@ public final class GuardedNode extends VotingNode {
   }
 
   /**
-   * jraft starts no election timer on a node that starts as a learner, not even when it is
-   * promoted. It may be the only member that can win an election from the moment its log has the
+   * jraft starts no election timer on a node that starts as a learner, not even after a promotion.
+   * That node may be the only member that can win an election from the moment its log has the
    * promotion. The timer starts no election before that.
    */
   void startLearnerElectionTimer() {
@@ -256,8 +256,8 @@ public final class GuardedNode extends VotingNode {
   }
 
   /**
-   * Forwards the response to an append. For entries that it has already received, jraft responds
-   * once the log has been written up to them, and acknowledges them even if that write failed.
+   * Forwards the response to an append. For entries that were received before, jraft responds once
+   * the log has been written up to them, and acknowledges them even if that write failed.
    */
   private final class Acknowledgement extends RpcRequestClosure {
     private final RpcRequestClosure done;
@@ -285,9 +285,9 @@ public final class GuardedNode extends VotingNode {
   }
 
   /**
-   * Runs {@code handling} for a message of {@code term} if it cannot block on the disk: no thread
-   * is modifying the node (and possibly persisting a vote) or sending entries, and the term is not
-   * new (which would have to be persisted). Returns whether it ran.
+   * Runs {@code handling} for a message of {@code term} if the handling cannot block on the disk:
+   * no thread is modifying the node (and possibly persisting a vote) or sending entries, and the
+   * term is not new (which would have to be persisted). Returns whether the handling ran.
    */
   boolean handleInline(long term, Runnable handling) {
     return guard.isPresent()
@@ -306,7 +306,7 @@ public final class GuardedNode extends VotingNode {
 
   /**
    * Whether entries are being sent to another member. They may be old ones that are read from the
-   * disk, and a heartbeat to that member would wait for it.
+   * disk, and a heartbeat to that member would wait for the read.
    */
   private boolean isSending() {
     for (ThreadId replicator : replicatorIds()) {
@@ -374,7 +374,7 @@ public final class GuardedNode extends VotingNode {
     return false;
   }
 
-  /** The term in which this node leads, also during a transfer; 0 if it does not. Never blocks. */
+  /** The term in which this node leads, also during a transfer; 0 otherwise. Never blocks. */
   public long leadingTerm() {
     long term = currentTerm();
     State state = getNodeState();
@@ -383,7 +383,7 @@ public final class GuardedNode extends VotingNode {
   }
 
   /**
-   * Requests a read index for this member. A request that it only relays keeps its sender's term.
+   * Requests a read index for this member. A request that is only relayed keeps its sender's term.
    */
   void requestReadIndex(ReadIndexRequest request, RpcResponseClosure<ReadIndexResponse> done) {
     readLock.lock();
@@ -396,8 +396,8 @@ public final class GuardedNode extends VotingNode {
   }
 
   /**
-   * Rejects reads while this node is the leader but no longer a voter: jraft still counts it toward
-   * the quorum, while the others may already have elected a new leader without it.
+   * Rejects reads while this node is the leader but no longer a voter: jraft still counts this node
+   * toward the quorum, while the others may already have elected a new leader.
    */
   @Override
   public void handleReadIndexRequest(
