@@ -120,15 +120,15 @@ final class Replica {
                 SessionOptions.DEFAULT.ttl(),
                 Duration.ZERO,
                 state.memory()),
-            seams());
+            dependencies());
     delivered = machine.appliedIndex();
     promotedTerm = 0;
     up = true;
   }
 
   /** Serves reads locally; nothing is proposed through this path. */
-  private StoreEngine.Seams seams() {
-    return new StoreEngine.Seams(
+  private StoreEngine.Dependencies dependencies() {
+    return new StoreEngine.Dependencies(
         (command, timeout) -> CompletableFuture.failedFuture(new UnavailableException("unused")),
         timeout -> CompletableFuture.completedFuture(null),
         this::authority,

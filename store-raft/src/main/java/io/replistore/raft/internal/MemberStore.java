@@ -258,7 +258,7 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
     return new StoreEngine(
         state,
         settings,
-        new StoreEngine.Seams(
+        new StoreEngine.Dependencies(
             quota.writes(),
             barrier,
             () -> assembly().requests(),

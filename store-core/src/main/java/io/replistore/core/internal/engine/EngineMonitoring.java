@@ -109,7 +109,7 @@ record EngineMonitoring(
 
   @Override
   public Map<Bytes, ConfigRejection> rejectedConfigurations() {
-    return state.rejectedConfigs().byPrefix();
+    return state.configViews().byPrefix();
   }
 
   @Override

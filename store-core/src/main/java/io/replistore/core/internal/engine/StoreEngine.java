@@ -46,7 +46,7 @@ import io.replistore.core.internal.frontend.RootRecipeStore;
 import io.replistore.core.internal.frontend.StoreSettings;
 import io.replistore.core.internal.frontend.TxnBuilder;
 import io.replistore.core.internal.frontend.scope.ScopedStore;
-import io.replistore.core.internal.recipes.config.RejectedConfigs;
+import io.replistore.core.internal.recipes.config.OpenConfigViews;
 import io.replistore.core.internal.recipes.coordination.Recipes;
 import io.replistore.core.internal.recipes.runtime.AsyncCalls;
 import io.replistore.core.internal.recipes.runtime.RecipeContext;
@@ -72,7 +72,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StoreEngine implements ReplicatedStore {
   private final LocalState state;
-  private final Seams seams;
+  private final Dependencies dependencies;
   private final Duration timeout;
   private final LocalReader reader;
   private final RequestProposer requests;
@@ -103,7 +103,7 @@ public final class StoreEngine implements ReplicatedStore {
    * @param onClose closes all these parts and the local state; called once
    * @param isWaitedFor whether the calling thread is one that {@code onClose} may wait for
    */
-  public record Seams(
+  public record Dependencies(
       Proposer proposer,
       ReadBarrier barrier,
       Supplier<LeaseAuthority> leases,
@@ -138,27 +138,28 @@ public final class StoreEngine implements ReplicatedStore {
    */
   public record Load(int readsForRevision, int watchers) {}
 
-  public StoreEngine(LocalState state, StoreSettings settings, Seams seams) {
+  public StoreEngine(LocalState state, StoreSettings settings, Dependencies dependencies) {
     this.state = state;
-    this.seams = seams;
+    this.dependencies = dependencies;
     this.usage = new EngineUsage(state);
     this.timeout = settings.requestTimeout();
-    this.reader = new LocalReader(state, seams.barrier(), seams.cluster(), timeout);
+    this.reader = new LocalReader(state, dependencies.barrier(), dependencies.cluster(), timeout);
     this.requests =
         new RequestProposer(
             state,
-            new OverdueTouches(state, seams.proposer(), seams.barrier(), seams.leases()),
-            seams.barrier(),
-            seams.cluster()::version,
+            new OverdueTouches(
+                state, dependencies.proposer(), dependencies.barrier(), dependencies.leases()),
+            dependencies.barrier(),
+            dependencies.cluster()::version,
             timeout);
     this.keyValues = new EngineKeyValueStore(reader, requests);
     this.committer = new TxnCommitter(reader, requests, timeout);
-    this.leases = new EngineLeases(state, reader, requests, seams.leases(), timeout);
-    Callbacks callbacks = Callbacks.ofApplication(seams.callbacks());
-    Callbacks ownCallbacks = Callbacks.ofLibrary(seams.ownCallbacks());
+    this.leases = new EngineLeases(state, reader, requests, dependencies.leases(), timeout);
+    Callbacks callbacks = Callbacks.ofApplication(dependencies.callbacks());
+    Callbacks ownCallbacks = Callbacks.ofLibrary(dependencies.ownCallbacks());
     this.watches = new EngineWatches(state, keyValues, callbacks, ownCallbacks);
-    BackupCreator backupCreator = new BackupCreator(state, reader, seams.cluster(), timeout);
-    this.backups = new BackupJobs(state, backupCreator, seams.cluster());
+    BackupCreator backupCreator = new BackupCreator(state, reader, dependencies.cluster(), timeout);
+    this.backups = new BackupJobs(state, backupCreator, dependencies.cluster());
     this.maintenance = new EngineMaintenance(state, reader, backupCreator, backups);
     this.async = new Async(callbacks, keyValues, committer, leases);
     RequestProposer reserved = requests.withReserve();
@@ -166,7 +167,7 @@ public final class StoreEngine implements ReplicatedStore {
         newRecipeStore(
             ownCallbacks,
             new TxnCommitter(reader, reserved, timeout),
-            new EngineLeases(state, reader, reserved, seams.leases(), timeout),
+            new EngineLeases(state, reader, reserved, dependencies.leases(), timeout),
             null);
     this.recipeStore = newRecipeStore(ownCallbacks, committer, leases, reserve);
     this.sessions =
@@ -192,14 +193,15 @@ public final class StoreEngine implements ReplicatedStore {
                 state.alarmSources().blockedRecipes(),
                 state.duties(),
                 new RecipeEvents(state.timings(), state.ticker()),
-                LessorRenewals.of(state, seams.leases())),
+                LessorRenewals.of(state, dependencies.leases())),
             settings.sessions(),
             state.host().sessionJournal());
-    sessions.common(RejectedConfigs.class, state::rejectedConfigs); // for the views to report to
+    sessions.common(OpenConfigViews.class, state::configViews); // for the views to report to
     this.recipes = new Recipes(sessions);
     this.closing =
         new CloseOnce(
-            this::end, () -> state.hub().isInsideListener() || seams.isWaitedFor().getAsBoolean());
+            this::end,
+            () -> state.hub().isInsideListener() || dependencies.isWaitedFor().getAsBoolean());
   }
 
   /** See {@link SessionRegistry#revokeOrphan}. */
@@ -241,7 +243,7 @@ public final class StoreEngine implements ReplicatedStore {
 
   @Override
   public Cluster cluster() {
-    return seams.cluster();
+    return dependencies.cluster();
   }
 
   @Override
@@ -263,7 +265,7 @@ public final class StoreEngine implements ReplicatedStore {
   public AsyncStore async(Executor executor) {
     Objects.requireNonNull(executor, "executor");
     return new Async(
-        Callbacks.ofApplication(executor, seams.callbacks()), keyValues, committer, leases);
+        Callbacks.ofApplication(executor, dependencies.callbacks()), keyValues, committer, leases);
   }
 
   @Override
@@ -273,7 +275,7 @@ public final class StoreEngine implements ReplicatedStore {
       throw new StoreClosedException();
     }
     StoreMeta meta = state.store().meta();
-    ClusterState cluster = seams.cluster();
+    ClusterState cluster = dependencies.cluster();
     return new StoreStatus(
         state.self(),
         // After a failure, the cluster state may briefly still report this member as leader.
@@ -295,7 +297,7 @@ public final class StoreEngine implements ReplicatedStore {
     if (closing.hasBegun()) {
       throw new StoreClosedException();
     }
-    return seams
+    return dependencies
         .metrics()
         .get()
         .with(new Load(state.gate().readsCount(), state.hub().watchersCount()));
@@ -303,7 +305,7 @@ public final class StoreEngine implements ReplicatedStore {
 
   @Override
   public Monitoring monitoring() {
-    return new EngineMonitoring(state, backups, seams.cluster(), seams.metrics());
+    return new EngineMonitoring(state, backups, dependencies.cluster(), dependencies.metrics());
   }
 
   @Override
@@ -328,7 +330,7 @@ public final class StoreEngine implements ReplicatedStore {
 
   private void end() {
     Closer closer = new Closer(); // runs in reverse order
-    closer.add(seams.onClose());
+    closer.add(dependencies.onClose());
     closer.add(watches::close);
     closer.add(backups::close);
     // Runs before the backups, which may hang: other members wait for what these sessions hold.
@@ -416,7 +418,7 @@ public final class StoreEngine implements ReplicatedStore {
     @Override
     public Optional<AsyncStore> when(WriteCondition condition) {
       RequestProposer conditional = requests.when(condition);
-      if (!seams.cluster().version().supports(ClusterVersion.Feature.CONDITIONAL_WRITES)) {
+      if (!dependencies.cluster().version().supports(ClusterVersion.Feature.CONDITIONAL_WRITES)) {
         return Optional.empty();
       }
       return Optional.of(through(conditional, id));
@@ -436,7 +438,7 @@ public final class StoreEngine implements ReplicatedStore {
     }
 
     private long history() {
-      return seams.cluster().history(state.members().table().clusterId());
+      return dependencies.cluster().history(state.members().table().clusterId());
     }
 
     private Async through(RequestProposer plain, @Nullable WriteId write) {

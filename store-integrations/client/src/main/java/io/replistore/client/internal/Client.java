@@ -46,7 +46,7 @@ import io.replistore.core.internal.frontend.LatencyRecorder;
 import io.replistore.core.internal.frontend.RootRecipeStore;
 import io.replistore.core.internal.frontend.StoreSettings;
 import io.replistore.core.internal.frontend.TxnBuilder;
-import io.replistore.core.internal.recipes.config.RejectedConfigs;
+import io.replistore.core.internal.recipes.config.OpenConfigViews;
 import io.replistore.core.internal.recipes.coordination.Recipes;
 import io.replistore.core.internal.recipes.runtime.AsyncCalls;
 import io.replistore.core.internal.recipes.runtime.BlockedRecipes;
@@ -84,7 +84,7 @@ public final class Client {
   private final Watchers watchers;
   private final LatencyRecorder timings;
   private final CertificateMonitor certificates;
-  private final RejectedConfigs rejectedConfigs = new RejectedConfigs();
+  private final OpenConfigViews configViews = new OpenConfigViews();
   private final BlockedRecipes blockedRecipes = new BlockedRecipes();
   private final Duties duties;
   private final RemoteCluster cluster;
@@ -212,7 +212,7 @@ public final class Client {
                 blockedRecipes,
                 duties),
             settings.store().sessions());
-    sessions.common(RejectedConfigs.class, () -> rejectedConfigs);
+    sessions.common(OpenConfigViews.class, () -> configViews);
     position.onReset(() -> Tasks.executeOrRun(threads.dispatch(), sessions::loseAll));
     closing = new CloseOnce(this::end, threads::isInside);
     loop.execute(router::start);
@@ -268,7 +268,7 @@ public final class Client {
   private Set<Alarm> alarms() {
     Set<Alarm> alarms = new HashSet<>(certificates.alarms());
     alarms.addAll(duties.alarms().keySet());
-    if (!rejectedConfigs.byPrefix().isEmpty()) {
+    if (!configViews.byPrefix().isEmpty()) {
       alarms.add(Alarm.CONFIG_REJECTED);
     }
     if (!blockedRecipes.isEmpty()) {
@@ -336,7 +336,7 @@ public final class Client {
 
       @Override
       public Map<Bytes, ConfigRejection> rejectedConfigurations() {
-        return rejectedConfigs.byPrefix();
+        return configViews.byPrefix();
       }
     };
   }

@@ -161,7 +161,7 @@ public final class LocalStore {
     return new StoreEngine(
         state,
         settings,
-        new StoreEngine.Seams(
+        new StoreEngine.Dependencies(
             writes,
             NO_BARRIER,
             () -> leases,

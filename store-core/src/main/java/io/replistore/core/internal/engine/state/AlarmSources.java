@@ -5,7 +5,7 @@ import io.replistore.api.cluster.LocalHealth;
 import io.replistore.core.internal.common.duty.Duties;
 import io.replistore.core.internal.common.health.CertificateMonitor;
 import io.replistore.core.internal.common.health.DataCheck;
-import io.replistore.core.internal.recipes.config.RejectedConfigs;
+import io.replistore.core.internal.recipes.config.OpenConfigViews;
 import io.replistore.core.internal.recipes.runtime.BlockedRecipes;
 import io.replistore.core.internal.store.codec.StoreMeta;
 import io.replistore.core.internal.store.members.ClusterVersion.Feature;
@@ -27,7 +27,7 @@ public final class AlarmSources {
   private final QuotaAlarm quota;
   private final LeaseMemory leases;
   private final CertificateMonitor certificates;
-  private final RejectedConfigs rejectedConfigs;
+  private final OpenConfigViews configViews;
   private final Duties duties;
   private final BlockedRecipes blockedRecipes = new BlockedRecipes();
   private final Map<Alarm, BooleanSupplier> conditions = new ConcurrentHashMap<>();
@@ -39,14 +39,14 @@ public final class AlarmSources {
       QuotaAlarm quota,
       LeaseMemory leases,
       CertificateMonitor certificates,
-      RejectedConfigs rejectedConfigs,
+      OpenConfigViews configViews,
       Duties duties) {
     this.duties = duties;
     this.host = host;
     this.quota = quota;
     this.leases = leases;
     this.certificates = certificates;
-    this.rejectedConfigs = rejectedConfigs;
+    this.configViews = configViews;
   }
 
   /** Raises {@code alarm} while {@code condition} is true. Replaces its previous condition. */
@@ -92,7 +92,7 @@ public final class AlarmSources {
     if (host.availability().isRepairing() || dataCheck().isDisputed()) {
       alarms.add(Alarm.CORRUPT);
     }
-    if (!rejectedConfigs.byPrefix().isEmpty()) {
+    if (!configViews.byPrefix().isEmpty()) {
       alarms.add(Alarm.CONFIG_REJECTED);
     }
     if (!blockedRecipes.isEmpty()) {

@@ -236,7 +236,7 @@ public record ConfigAdmin(AdminScope scope) {
   }
 
   private List<StoreConfig<?>> views() {
-    return RejectedConfigs.of(scope.sessions()).viewsIn(scope.store());
+    return OpenConfigViews.of(scope.sessions()).viewsIn(scope.store());
   }
 
   private static List<StoreConfig<?>> withPrefix(List<StoreConfig<?>> views, Bytes prefix) {

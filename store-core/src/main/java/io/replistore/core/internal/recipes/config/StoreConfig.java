@@ -56,7 +56,7 @@ public final class StoreConfig<T> implements ConfigView<T> {
   private final ConfigUpdater<T> updater;
 
   private final LastValid<T> lastValid;
-  private final RejectedConfigs monitored;
+  private final OpenConfigViews monitored;
   private final ConfigListeners<T> listeners;
   private final LiveView view;
   private final ConfigHistories histories;
@@ -102,7 +102,7 @@ public final class StoreConfig<T> implements ConfigView<T> {
     this.reader = Objects.requireNonNull(reader, "reader");
     this.callbacks = context.async().threads();
     this.lastValid = new LastValid<>(store.kv(), store.cluster(), new HistoryKeys(prefix), reader);
-    this.monitored = RejectedConfigs.of(sessions);
+    this.monitored = OpenConfigViews.of(sessions);
     KeyRange range = KeyRange.prefix(prefix);
     StoredValues local = readLocal(store, range);
     logRejection(known);

@@ -39,7 +39,7 @@ import io.replistore.api.kv.RangeOptions;
 import io.replistore.core.internal.recipes.admin.AdminScope;
 import io.replistore.core.internal.recipes.admin.NamespaceSearch;
 import io.replistore.core.internal.recipes.config.ConfigAdmin;
-import io.replistore.core.internal.recipes.config.RejectedConfigs;
+import io.replistore.core.internal.recipes.config.OpenConfigViews;
 import io.replistore.core.internal.recipes.job.JobAdmin;
 import io.replistore.core.internal.recipes.job.JobKeys;
 import io.replistore.core.internal.recipes.job.ownership.DeclaredJobs;
@@ -77,7 +77,7 @@ record StoreAdmin(ReplicatedStore store, AdminScope scope)
     checkRecipes(check, this, "");
     // A configuration that was never valid may have no history, so only its view reveals it.
     Set<Bytes> namespaces =
-        new TreeSet<>(RejectedConfigs.of(scope.sessions()).namespacesIn(scope.store()));
+        new TreeSet<>(OpenConfigViews.of(scope.sessions()).namespacesIn(scope.store()));
     check.attempt(
         "namespaces",
         () -> {

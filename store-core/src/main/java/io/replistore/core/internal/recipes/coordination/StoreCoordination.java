@@ -30,7 +30,7 @@ import io.replistore.api.topic.Topic;
 import io.replistore.api.topic.TopicOptions;
 import io.replistore.core.internal.recipes.admin.AdminScope;
 import io.replistore.core.internal.recipes.barrier.StoreBarrier;
-import io.replistore.core.internal.recipes.config.RejectedConfigs;
+import io.replistore.core.internal.recipes.config.OpenConfigViews;
 import io.replistore.core.internal.recipes.config.StoreConfig;
 import io.replistore.core.internal.recipes.coordination.Recipes.SharedSession;
 import io.replistore.core.internal.recipes.ephemeral.AttemptQueue;
@@ -56,7 +56,7 @@ import java.util.function.UnaryOperator;
 
 /** The recipes of a store or scope. */
 final class StoreCoordination extends NamedRecipes
-    implements Coordination, LocalJobs.Provider, RejectedConfigs.Provider {
+    implements Coordination, LocalJobs.Provider, OpenConfigViews.Provider {
   /** The application's view of the scope, for recipes that call its code from their watchers. */
   private final ReplicatedStore application;
 
@@ -156,8 +156,8 @@ final class StoreCoordination extends NamedRecipes
   }
 
   @Override
-  public RejectedConfigs rejectedConfigs() {
-    return RejectedConfigs.of(sessions);
+  public OpenConfigViews configViews() {
+    return OpenConfigViews.of(sessions);
   }
 
   @Override

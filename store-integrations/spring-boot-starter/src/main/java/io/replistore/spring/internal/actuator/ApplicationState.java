@@ -4,7 +4,7 @@ import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.internal.job.LocalJobs;
-import io.replistore.core.internal.recipes.config.RejectedConfigs;
+import io.replistore.core.internal.recipes.config.OpenConfigViews;
 import io.replistore.spring.internal.jobs.Jobs;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -63,8 +63,8 @@ public record ApplicationState(ReplicatedStore store, Jobs jobs) {
   /** A reader's message may quote values, and only its view knows which to mask. */
   private String reason(Bytes prefix, RuntimeException cause) {
     Optional<String> masked =
-        store.coordination() instanceof RejectedConfigs.Provider own
-            ? own.rejectedConfigs().maskedReason(prefix)
+        store.coordination() instanceof OpenConfigViews.Provider own
+            ? own.configViews().maskedReason(prefix)
             : Optional.empty();
     return masked
         .map(reason -> reason.replaceFirst("^IllegalArgumentException: ", ""))

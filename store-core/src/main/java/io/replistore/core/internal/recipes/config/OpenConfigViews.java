@@ -13,17 +13,17 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Tracks the open configuration views of one member, to report those that reject their content. */
-public final class RejectedConfigs {
+public final class OpenConfigViews {
   /** The namespace of each view. */
   private final Map<StoreConfig<?>, Bytes> open = new ConcurrentHashMap<>();
 
   /** Implemented by the store's own {@code Coordination}. */
   public interface Provider {
-    RejectedConfigs rejectedConfigs();
+    OpenConfigViews configViews();
   }
 
-  public static RejectedConfigs of(SessionSource sessions) {
-    return sessions.registry().common(RejectedConfigs.class, RejectedConfigs::new);
+  public static OpenConfigViews of(SessionSource sessions) {
+    return sessions.registry().common(OpenConfigViews.class, OpenConfigViews::new);
   }
 
   void add(StoreConfig<?> view, RecipeStore store) {
