@@ -109,7 +109,7 @@ record EngineMonitoring(
 
   @Override
   public Map<Bytes, ConfigRejection> rejectedConfigurations() {
-    return state.configViews().byPrefix();
+    return state.alarmSources().recipes().rejectedConfigurations();
   }
 
   @Override

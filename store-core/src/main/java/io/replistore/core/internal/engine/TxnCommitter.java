@@ -23,10 +23,6 @@ final class TxnCommitter {
     this.defaultTimeout = defaultTimeout;
   }
 
-  RequestProposer requests() {
-    return requests;
-  }
-
   TxnResult commit(TxnRequest request, TxnOptions options) {
     requests.validator().checkTxn(request);
     if (request.onlyReads()) {

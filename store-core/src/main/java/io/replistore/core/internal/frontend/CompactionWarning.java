@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
  * Logs that a compaction has ended the watch of a plain listener. Such a listener usually reads
  * only the events, so the application would not notice. One per store; thread-safe.
  */
-public final class CompactionWarning {
+final class CompactionWarning {
   private static final Logger log = LoggerFactory.getLogger(CompactionWarning.class);
 
   /** One compaction or repair can end thousands of watches. */
@@ -23,12 +23,12 @@ public final class CompactionWarning {
 
   private final LogThrottle throttle;
 
-  public CompactionWarning(Ticker ticker) {
+  CompactionWarning(Ticker ticker) {
     throttle = new LogThrottle(ticker::nanos, INTERVAL);
   }
 
   /** The listener to register for {@code range} in place of {@code listener}. */
-  public WatchListener around(KeyRange range, WatchListener listener) {
+  WatchListener around(KeyRange range, WatchListener listener) {
     if (CompactionAware.test(Objects.requireNonNull(listener, "listener"))) {
       return listener;
     }

@@ -10,7 +10,6 @@ import io.replistore.api.kv.Txn;
 import io.replistore.api.lease.Leases;
 import io.replistore.api.watch.Watches;
 import io.replistore.core.internal.recipes.runtime.RecipeStore;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,18 +18,27 @@ import org.jspecify.annotations.Nullable;
  * @param owner the store as the application uses it
  * @param reserve the variant with the reserve; null if this is that variant
  */
-public record RootRecipeStore(
-    ReplicatedStore owner,
-    KeyValueStore kv,
-    Supplier<Txn> txns,
-    Watches watch,
-    Leases leases,
-    AsyncStore async,
-    @Nullable RecipeStore reserve)
+record RootRecipeStore(
+    ReplicatedStore owner, StoreCalls calls, Watches watch, @Nullable RecipeStore reserve)
     implements RecipeStore {
   @Override
+  public KeyValueStore kv() {
+    return calls.kv();
+  }
+
+  @Override
   public Txn txn() {
-    return txns.get();
+    return calls.txn();
+  }
+
+  @Override
+  public Leases leases() {
+    return calls.leases();
+  }
+
+  @Override
+  public AsyncStore async() {
+    return calls.async();
   }
 
   @Override

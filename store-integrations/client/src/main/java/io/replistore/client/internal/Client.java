@@ -16,11 +16,6 @@ import io.replistore.api.cluster.Subscription;
 import io.replistore.api.cluster.TimingListener;
 import io.replistore.api.config.ConfigRejection;
 import io.replistore.api.error.StoreClosedException;
-import io.replistore.api.watch.Watches;
-import io.replistore.client.internal.request.KeyValueRequests;
-import io.replistore.client.internal.request.LeaseRequests;
-import io.replistore.client.internal.request.ServerAges;
-import io.replistore.client.internal.request.ServerUsage;
 import io.replistore.client.internal.route.Calls;
 import io.replistore.client.internal.route.Login;
 import io.replistore.client.internal.route.Position;
@@ -40,22 +35,11 @@ import io.replistore.core.internal.common.threads.Tasks;
 import io.replistore.core.internal.common.time.RevisionAges;
 import io.replistore.core.internal.common.tls.WatchedFiles;
 import io.replistore.core.internal.common.util.Closer;
-import io.replistore.core.internal.frontend.Callbacks;
-import io.replistore.core.internal.frontend.CompactionWarning;
+import io.replistore.core.internal.frontend.Frontend;
 import io.replistore.core.internal.frontend.LatencyRecorder;
-import io.replistore.core.internal.frontend.RootRecipeStore;
+import io.replistore.core.internal.frontend.RecipeHealth;
 import io.replistore.core.internal.frontend.StoreSettings;
-import io.replistore.core.internal.frontend.TxnBuilder;
-import io.replistore.core.internal.recipes.config.OpenConfigViews;
-import io.replistore.core.internal.recipes.coordination.Recipes;
-import io.replistore.core.internal.recipes.runtime.AsyncCalls;
-import io.replistore.core.internal.recipes.runtime.BlockedRecipes;
-import io.replistore.core.internal.recipes.runtime.RecipeContext;
-import io.replistore.core.internal.recipes.runtime.RecipeStore;
 import io.replistore.core.internal.recipes.session.SessionRegistry;
-import io.replistore.core.internal.recipes.view.OpenViews;
-import io.replistore.core.internal.recipes.view.ViewContext;
-import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -67,7 +51,6 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
-import org.jspecify.annotations.Nullable;
 
 /** Wires the parts of a client together, and closes them. */
 public final class Client {
@@ -84,15 +67,11 @@ public final class Client {
   private final Watchers watchers;
   private final LatencyRecorder timings;
   private final CertificateMonitor certificates;
-  private final OpenConfigViews configViews = new OpenConfigViews();
-  private final BlockedRecipes blockedRecipes = new BlockedRecipes();
+  private final RecipeHealth recipes = new RecipeHealth();
   private final Duties duties;
   private final RemoteCluster cluster;
-  private final OpenViews views;
-  private final SessionRegistry sessions;
   private final CloseOnce closing;
   private final ClientStore store;
-  private final RecipeStore recipeStore;
 
   /** The validated options. */
   public record Settings(
@@ -144,75 +123,26 @@ public final class Client {
     duties = new Duties(settings.name().name(), threads.ticker());
     cluster =
         new RemoteCluster(
-            settings.name(), position, threads.events(), this::alarms, blockedRecipes, duties);
+            settings.name(), position, threads.events(), this::alarms, recipes.blocked(), duties);
     var unused =
         new ClusterFollower(
             settings.name(), loop, router, login, calls, position, cluster::publish);
 
-    Waits waits = new Waits(loop, timings, settings.store().requestTimeout());
-    LeaseRequests leaseRequests = new LeaseRequests(calls, position, limits);
-    RemoteKeyValues keyValues =
-        new RemoteKeyValues(
-            new KeyValueRequests(calls, position, leaseRequests, watchers, limits), waits, limits);
-    RemoteLeases leases = new RemoteLeases(leaseRequests, waits);
-    Callbacks callbacks = Callbacks.ofApplication(threads.callbacks());
-    Callbacks ownCallbacks = Callbacks.ofLibrary(threads.dispatch());
-    WatchStart watchStart = new WatchStart(keyValues.requests(), loop);
-    CompactionWarning warning = new CompactionWarning(threads.ticker());
-    Watches ownWatches =
-        new RemoteWatches(watchers, watchStart, threads.dispatch(), warning, this::views);
-    views =
-        new OpenViews(
-            new ViewContext(
-                keyValues,
-                keyValues.async(ownCallbacks),
-                ownWatches,
-                pools::callListener,
-                callbacks,
-                pools.background(),
-                threads.ticker(),
-                memory,
-                position::epoch,
-                blockedRecipes));
     store =
         new ClientStore(
             this,
-            keyValues,
-            leases,
-            new RemoteWatches(watchers, watchStart, pools.listeners(), warning, this::views),
-            callbacks);
-    RecipeStore reserve =
-        newRecipeStore(
-            new RemoteKeyValues(keyValues.requests().withReserve(), waits, limits),
-            new RemoteLeases(leaseRequests.withReserve(), waits),
-            ownWatches,
-            ownCallbacks,
-            null);
-    recipeStore = newRecipeStore(keyValues, leases, ownWatches, ownCallbacks, reserve);
-    sessions =
-        new SessionRegistry(
-            recipeStore,
-            new RecipeContext(
-                pools::callListener,
-                pools::dispatch,
-                new AsyncCalls(
-                    callbacks,
-                    callbacks::admit,
-                    /* isInline= */ false,
-                    /* isRemote= */ true,
-                    timings),
+            new RemoteBackend(
+                settings.store(), threads, loop, calls, watchers, position, ages, timings),
+            settings.store(),
+            new Frontend.Dependencies(
                 threads.ticker(),
-                settings.store().requestTimeout(),
-                limits,
-                new ServerAges(ages, calls, position, loop, settings.store().requestTimeout()),
-                memory,
-                position::revision,
-                position::epoch,
-                () -> Duration.ZERO,
-                blockedRecipes,
-                duties),
-            settings.store().sessions());
-    sessions.common(OpenConfigViews.class, () -> configViews);
+                pools,
+                threads.callbacks(),
+                threads.dispatch(),
+                timings,
+                duties,
+                recipes));
+    SessionRegistry sessions = store.frontend().sessions();
     position.onReset(() -> Tasks.executeOrRun(threads.dispatch(), sessions::loseAll));
     closing = new CloseOnce(this::end, threads::isInside);
     loop.execute(router::start);
@@ -222,58 +152,14 @@ public final class Client {
         .ifPresent(files -> certificates.monitor("client", files));
   }
 
-  private RecipeStore newRecipeStore(
-      RemoteKeyValues keyValues,
-      RemoteLeases leases,
-      Watches watches,
-      Callbacks callbacks,
-      @Nullable RecipeStore reserve) {
-    return new RootRecipeStore(
-        store,
-        keyValues,
-        () -> new TxnBuilder(keyValues::commit),
-        watches,
-        leases,
-        new ClientStore.Async(this, keyValues, leases, callbacks),
-        reserve);
-  }
-
-  private OpenViews views() {
-    return views;
-  }
-
   Cluster cluster() {
     return cluster;
-  }
-
-  RecipeStore recipeStore() {
-    return recipeStore;
-  }
-
-  ServerUsage usage() {
-    return new ServerUsage(calls, transport.loop(), settings.store().requestTimeout());
-  }
-
-  Recipes recipes() {
-    return new Recipes(sessions);
-  }
-
-  /** Uses the application's {@code executor} for the dependent actions of futures. */
-  Callbacks callbacksOn(Executor executor) {
-    // An executor may run tasks on the calling thread, which must not be the event loop.
-    Callbacks chosen = Callbacks.ofApplication(executor, threads.callbacks());
-    return Callbacks.ofApplication(task -> threads.callbacks().execute(() -> chosen.execute(task)));
   }
 
   private Set<Alarm> alarms() {
     Set<Alarm> alarms = new HashSet<>(certificates.alarms());
     alarms.addAll(duties.alarms().keySet());
-    if (!configViews.byPrefix().isEmpty()) {
-      alarms.add(Alarm.CONFIG_REJECTED);
-    }
-    if (!blockedRecipes.isEmpty()) {
-      alarms.add(Alarm.RECIPE_BLOCKED);
-    }
+    alarms.addAll(recipes.alarms());
     return alarms;
   }
 
@@ -336,7 +222,7 @@ public final class Client {
 
       @Override
       public Map<Bytes, ConfigRejection> rejectedConfigurations() {
-        return configViews.byPrefix();
+        return recipes.rejectedConfigurations();
       }
     };
   }
@@ -354,8 +240,8 @@ public final class Client {
     closer.add(certificates::close);
     closer.add(cluster::close);
     closer.add(watchers::close);
-    closer.add(views::close);
-    closer.add(sessions::close);
+    closer.add(store.frontend().views()::close);
+    closer.add(store.frontend().sessions()::close);
     closer.run();
   }
 

@@ -1,7 +1,6 @@
 package io.replistore.simulator.campaign;
 
 import io.replistore.api.ReplicatedStore;
-import io.replistore.api.cluster.Role;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.internal.engine.state.LocalState;
 import io.replistore.core.internal.recipes.session.SessionLease;
@@ -49,8 +48,8 @@ final class StoreInternals {
 
   /** The lease of the session that recipes share; it lasts until the store is closed. */
   static Optional<LeaseId> defaultSession(ReplicatedStore store) {
-    Object owner = store.status().role() == Role.CLIENT ? get(store, "client") : store;
-    Object shared = ((AtomicReference<?>) get(get(owner, "sessions"), "shared")).get();
+    Object shared =
+        ((AtomicReference<?>) get(get(get(store, "frontend"), "sessions"), "shared")).get();
     return Optional.ofNullable((CompletableFuture<?>) shared)
         .map(opening -> (SessionLease) opening.exceptionally(failure -> null).getNow(null))
         .filter(SessionLease::isAlive)

@@ -5,8 +5,7 @@ import io.replistore.api.cluster.LocalHealth;
 import io.replistore.core.internal.common.duty.Duties;
 import io.replistore.core.internal.common.health.CertificateMonitor;
 import io.replistore.core.internal.common.health.DataCheck;
-import io.replistore.core.internal.recipes.config.OpenConfigViews;
-import io.replistore.core.internal.recipes.runtime.BlockedRecipes;
+import io.replistore.core.internal.frontend.RecipeHealth;
 import io.replistore.core.internal.store.codec.StoreMeta;
 import io.replistore.core.internal.store.members.ClusterVersion.Feature;
 import io.replistore.core.internal.store.members.MemberTable;
@@ -27,9 +26,8 @@ public final class AlarmSources {
   private final QuotaAlarm quota;
   private final LeaseMemory leases;
   private final CertificateMonitor certificates;
-  private final OpenConfigViews configViews;
   private final Duties duties;
-  private final BlockedRecipes blockedRecipes = new BlockedRecipes();
+  private final RecipeHealth recipes = new RecipeHealth();
   private final Map<Alarm, BooleanSupplier> conditions = new ConcurrentHashMap<>();
 
   private volatile Supplier<Optional<String>> predecessor = Optional::empty;
@@ -39,14 +37,12 @@ public final class AlarmSources {
       QuotaAlarm quota,
       LeaseMemory leases,
       CertificateMonitor certificates,
-      OpenConfigViews configViews,
       Duties duties) {
     this.duties = duties;
     this.host = host;
     this.quota = quota;
     this.leases = leases;
     this.certificates = certificates;
-    this.configViews = configViews;
   }
 
   /** Raises {@code alarm} while {@code condition} is true. Replaces its previous condition. */
@@ -66,7 +62,7 @@ public final class AlarmSources {
     predecessor
         .get()
         .ifPresent(text -> texts.merge(Alarm.DATA_SET_ASIDE, text, (a, b) -> a + "; " + b));
-    texts.put(Alarm.RECIPE_BLOCKED, blockedRecipes.describe());
+    texts.put(Alarm.RECIPE_BLOCKED, recipes.blocked().describe());
     texts.put(Alarm.TOO_MANY_LEASES, leases.describe());
     Stream<String> added = alarms.stream().sorted().map(alarm -> texts.getOrDefault(alarm, ""));
     String reason =
@@ -76,8 +72,8 @@ public final class AlarmSources {
     return new LocalHealth(health.state(), health.ready(), health.healthy(), reason);
   }
 
-  public BlockedRecipes blockedRecipes() {
-    return blockedRecipes;
+  public RecipeHealth recipes() {
+    return recipes;
   }
 
   public DataCheck dataCheck() {
@@ -89,14 +85,9 @@ public final class AlarmSources {
     alarms.addAll(certificates.alarms());
     alarms.addAll(host.alarms().keySet());
     alarms.addAll(duties.alarms().keySet());
+    alarms.addAll(recipes.alarms());
     if (host.availability().isRepairing() || dataCheck().isDisputed()) {
       alarms.add(Alarm.CORRUPT);
-    }
-    if (!configViews.byPrefix().isEmpty()) {
-      alarms.add(Alarm.CONFIG_REJECTED);
-    }
-    if (!blockedRecipes.isEmpty()) {
-      alarms.add(Alarm.RECIPE_BLOCKED);
     }
     if (predecessor.get().isPresent()) {
       alarms.add(Alarm.DATA_SET_ASIDE);

@@ -19,7 +19,6 @@ import io.replistore.core.internal.common.memory.MemoryBudget.Row;
 import io.replistore.core.internal.common.threads.StateThreads;
 import io.replistore.core.internal.common.time.RevisionAges;
 import io.replistore.core.internal.frontend.LatencyRecorder;
-import io.replistore.core.internal.recipes.config.OpenConfigViews;
 import io.replistore.core.internal.store.apply.LeaseListener;
 import io.replistore.core.internal.store.apply.MvccStateMachine;
 import io.replistore.core.internal.store.apply.StateMachine;
@@ -75,7 +74,6 @@ public final class LocalState implements AutoCloseable {
   private final MemberTableFlush tableFlush;
   private final List<Runnable> observers = new CopyOnWriteArrayList<>();
   private final CertificateMonitor certificates;
-  private final OpenConfigViews configViews = new OpenConfigViews();
   private final AlarmSources alarmSources;
   private final Duties duties;
   private final AtomicBoolean hasEnded = new AtomicBoolean();
@@ -126,8 +124,7 @@ public final class LocalState implements AutoCloseable {
     this.threads = threads;
     this.certificates = new CertificateMonitor(self, ticker, threads::callListener);
     this.duties = new Duties(self.name(), ticker, host.dutyStorage(), threads.background());
-    this.alarmSources =
-        new AlarmSources(host, quotaAlarm, leaseMemory, certificates, configViews, duties);
+    this.alarmSources = new AlarmSources(host, quotaAlarm, leaseMemory, certificates, duties);
     Commits commits = new Commits();
     this.store = openStore(storage, commits, memory.cacheBytes());
     try {
@@ -372,10 +369,6 @@ public final class LocalState implements AutoCloseable {
   /** Watches the expiry of this member's certificates. */
   public CertificateMonitor certificates() {
     return certificates;
-  }
-
-  public OpenConfigViews configViews() {
-    return configViews;
   }
 
   public Ticker ticker() {

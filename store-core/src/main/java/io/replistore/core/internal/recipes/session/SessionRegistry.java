@@ -127,6 +127,11 @@ public final class SessionRegistry implements AutoCloseable {
     return kind.cast(common.computeIfAbsent(kind, absent -> first.get()));
   }
 
+  /** Sets the {@linkplain #common common state} of a {@code kind}, before any recipe uses it. */
+  public <T> void share(Class<T> kind, T state) {
+    common.put(kind, state);
+  }
+
   /** The recipes of the store that cannot work. */
   public BlockedRecipes blocked() {
     return context().blocked();

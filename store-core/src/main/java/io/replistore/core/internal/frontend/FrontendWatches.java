@@ -1,4 +1,4 @@
-package io.replistore.client.internal;
+package io.replistore.core.internal.frontend;
 
 import io.replistore.api.KeyRange;
 import io.replistore.api.view.LiveView;
@@ -8,29 +8,33 @@ import io.replistore.api.watch.WatchListener;
 import io.replistore.api.watch.WatchOptions;
 import io.replistore.api.watch.Watcher;
 import io.replistore.api.watch.Watches;
-import io.replistore.client.internal.watch.Watchers;
-import io.replistore.core.internal.frontend.CompactionWarning;
 import io.replistore.core.internal.recipes.view.OpenViews;
-import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-/** Opens watchers whose listeners run on {@code threads}, and views. */
-record RemoteWatches(
-    Watchers watchers,
-    WatchStart start,
-    Executor threads,
-    CompactionWarning warning,
-    Supplier<OpenViews> views)
-    implements Watches {
+/** Adds views and snapshots to the watchers of a {@link Backend}. */
+final class FrontendWatches implements Watches {
+  private final Backend backend;
+  private final Opener opener;
+  private final Supplier<OpenViews> views;
+
+  /** Takes a supplier of the views, because the views themselves need watches. */
+  FrontendWatches(Backend backend, Opener opener, Supplier<OpenViews> views) {
+    this.backend = backend;
+    this.opener = opener;
+    this.views = views;
+  }
+
+  /** Opens a watcher on the backend. */
+  @FunctionalInterface
+  interface Opener {
+    Watcher open(KeyRange range, WatchOptions options, WatchListener listener);
+  }
+
   @Override
   public Watcher watch(
       KeyRange range, UnaryOperator<WatchOptions> options, WatchListener listener) {
-    WatchOptions chosen = options.apply(WatchOptions.DEFAULT);
-    if (chosen.start().isEmpty()) {
-      start.catchUp(range);
-    }
-    return watchers.open(range, chosen, warning.around(range, listener), threads);
+    return opener.open(range, options.apply(WatchOptions.DEFAULT), listener);
   }
 
   @Override
@@ -41,6 +45,7 @@ record RemoteWatches(
 
   @Override
   public LiveView view(KeyRange range, UnaryOperator<ViewOptions> options) {
+    backend.checkNotStopped();
     return views.get().open(range, options);
   }
 }

@@ -1,0 +1,252 @@
+package io.replistore.core.internal.engine;
+
+import io.replistore.api.AsyncStore;
+import io.replistore.api.KeyRange;
+import io.replistore.api.WriteCondition;
+import io.replistore.api.admin.Usage;
+import io.replistore.api.cluster.Alarm;
+import io.replistore.api.internal.MemberExtensions;
+import io.replistore.api.internal.WriteId;
+import io.replistore.api.kv.AsyncKeyValueStore;
+import io.replistore.api.kv.TxnOptions;
+import io.replistore.api.kv.TxnRequest;
+import io.replistore.api.kv.TxnResult;
+import io.replistore.api.lease.AsyncLeases;
+import io.replistore.api.watch.WatchListener;
+import io.replistore.api.watch.WatchOptions;
+import io.replistore.api.watch.Watcher;
+import io.replistore.core.internal.common.time.Ages;
+import io.replistore.core.internal.engine.request.LeaseAuthority;
+import io.replistore.core.internal.engine.request.LocalReader;
+import io.replistore.core.internal.engine.request.OverdueTouches;
+import io.replistore.core.internal.engine.request.RequestProposer;
+import io.replistore.core.internal.engine.state.ClusterState;
+import io.replistore.core.internal.engine.state.LocalState;
+import io.replistore.core.internal.frontend.Backend;
+import io.replistore.core.internal.frontend.Callbacks;
+import io.replistore.core.internal.frontend.StoreCalls;
+import io.replistore.core.internal.recipes.runtime.LocalRenewals;
+import io.replistore.core.internal.recipes.session.SessionJournal;
+import io.replistore.core.internal.store.members.ClusterVersion;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** Serves a frontend from this member's state, and from the log for writes. */
+final class EngineBackend implements Backend {
+  private final LocalState state;
+  private final ClusterState cluster;
+  private final Duration timeout;
+  private final LocalReader reader;
+  private final RequestProposer requests;
+  private final EngineLeases leases;
+  private final EngineUsage usage;
+  private final Supplier<LeaseAuthority> authority;
+
+  EngineBackend(
+      LocalState state,
+      LocalReader reader,
+      StoreEngine.Dependencies dependencies,
+      Duration timeout) {
+    this.state = state;
+    this.cluster = dependencies.cluster();
+    this.timeout = timeout;
+    this.reader = reader;
+    this.authority = dependencies.leases();
+    requests =
+        new RequestProposer(
+            state,
+            new OverdueTouches(state, dependencies.proposer(), dependencies.barrier(), authority),
+            dependencies.barrier(),
+            cluster::version,
+            timeout);
+    leases = new EngineLeases(state, reader, requests, authority, timeout);
+    usage = new EngineUsage(state);
+  }
+
+  @Override
+  public StoreCalls calls(Callbacks callbacks, boolean usesReserve) {
+    RequestProposer writes = usesReserve ? requests.withReserve() : requests;
+    // Separate leases have separate limits, so the application cannot starve the renewals of
+    // sessions.
+    EngineLeases grants =
+        usesReserve ? new EngineLeases(state, reader, writes, authority, timeout) : leases;
+    EngineKeyValueStore keys = new EngineKeyValueStore(reader, requests);
+    TxnCommitter txns = new TxnCommitter(reader, writes, timeout);
+    return new StoreCalls(
+        keys, txns::commit, grants, new Async(callbacks, keys, txns, grants, writes, null));
+  }
+
+  @Override
+  public Watcher watch(KeyRange range, WatchOptions options, WatchListener listener) {
+    checkNotStopped();
+    return settled(state.hub().register(range, options, listener));
+  }
+
+  @Override
+  public Watcher watchOwn(KeyRange range, WatchOptions options, WatchListener listener) {
+    state.serving().check();
+    return settled(state.hub().registerOwn(range, options, listener));
+  }
+
+  private Watcher settled(Watcher registered) {
+    state.threads().dispatcher().settle();
+    return new SettlingWatcher(registered, state.threads().dispatcher());
+  }
+
+  @Override
+  public boolean isRemote() {
+    return false;
+  }
+
+  @Override
+  public long revision() {
+    return state.serving().now().isSuspended() ? 0 : state.store().revision();
+  }
+
+  @Override
+  public long epoch() {
+    return state.serving().now().epoch();
+  }
+
+  @Override
+  public Ages ages() {
+    return state.ages();
+  }
+
+  @Override
+  public void checkNotStopped() {
+    state.serving().checkNotStopped();
+  }
+
+  @Override
+  public Duration stall() {
+    return state.serving().stalledFor();
+  }
+
+  @Override
+  public LocalRenewals renewals() {
+    return LessorRenewals.of(state, authority);
+  }
+
+  @Override
+  public SessionJournal sessionJournal() {
+    return state.host().sessionJournal();
+  }
+
+  private final class Async implements MemberExtensions, AsyncStore {
+    private final Callbacks callbacks;
+    private final RequestProposer writes;
+    private final @Nullable WriteId id;
+    private final TxnCommitter txns;
+    private final AsyncKeyValueStore asyncKeyValues;
+    private final AsyncLeases asyncLeases;
+
+    /** {@code writes} is the proposer without {@code id}. */
+    Async(
+        Callbacks callbacks,
+        EngineKeyValueStore keys,
+        TxnCommitter txns,
+        EngineLeases grants,
+        RequestProposer writes,
+        @Nullable WriteId id) {
+      this.writes = writes;
+      this.id = id;
+      this.txns = txns;
+      this.callbacks = callbacks;
+      this.asyncKeyValues = keys.async(callbacks);
+      this.asyncLeases = grants.async(callbacks);
+    }
+
+    @Override
+    public AsyncKeyValueStore kv() {
+      return asyncKeyValues;
+    }
+
+    @Override
+    public CompletableFuture<TxnResult> txn(TxnRequest request, UnaryOperator<TxnOptions> options) {
+      return txns.commitAsync(request, options.apply(TxnOptions.DEFAULT), callbacks);
+    }
+
+    @Override
+    public AsyncLeases leases() {
+      return asyncLeases;
+    }
+
+    @Override
+    public boolean isMember() {
+      return true;
+    }
+
+    @Override
+    public Optional<AsyncStore> withReserve() {
+      AsyncStore reserved = through(writes.withReserve(), id);
+      // The leader's heap has no reserve for an unbounded number of clients.
+      return Optional.of(
+          new ClientReserve(
+              this, reserved, state.leaseMemory().isFull() ? asyncLeases : reserved.leases()));
+    }
+
+    @Override
+    public byte[] ages(long after, int limit) {
+      return state.ages().export(after, limit);
+    }
+
+    @Override
+    public Usage usage(KeyRange keys, int prefixLength) {
+      return usage.usage(keys, prefixLength);
+    }
+
+    @Override
+    public boolean hasSlowDisk() {
+      return state.alarms().contains(Alarm.SLOW_DISK);
+    }
+
+    @Override
+    public long newestOlderThan(Duration age) {
+      return state.ages().newestOlderThan(age);
+    }
+
+    @Override
+    public Optional<AsyncStore> when(WriteCondition condition) {
+      RequestProposer conditional = requests.when(condition);
+      if (!cluster.version().supports(ClusterVersion.Feature.CONDITIONAL_WRITES)) {
+        return Optional.empty();
+      }
+      return Optional.of(through(conditional, id));
+    }
+
+    @Override
+    public Optional<WriteId> writeId(UUID request) {
+      long history = history();
+      return history == 0
+          ? Optional.empty()
+          : Optional.of(new WriteId(history, state.machine().appliedIndex(), request));
+    }
+
+    @Override
+    public AsyncStore once(WriteId write) {
+      return through(writes, Objects.requireNonNull(write, "id"));
+    }
+
+    private long history() {
+      return cluster.history(state.members().table().clusterId());
+    }
+
+    private Async through(RequestProposer plain, @Nullable WriteId write) {
+      RequestProposer proposer = write == null ? plain : plain.once(write, this::history);
+      return new Async(
+          callbacks,
+          new EngineKeyValueStore(reader, proposer),
+          new TxnCommitter(reader, proposer, timeout),
+          leases.with(proposer),
+          plain,
+          write);
+    }
+  }
+}
