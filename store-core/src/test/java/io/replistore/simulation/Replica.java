@@ -17,6 +17,8 @@ import io.replistore.core.internal.engine.LocalMetrics;
 import io.replistore.core.internal.engine.StoreEngine;
 import io.replistore.core.internal.engine.request.KeyTtls;
 import io.replistore.core.internal.engine.request.LessorAuthority;
+import io.replistore.core.internal.engine.request.Proposer;
+import io.replistore.core.internal.engine.request.Replication;
 import io.replistore.core.internal.engine.state.LessorListener;
 import io.replistore.core.internal.engine.state.LocalState;
 import io.replistore.core.internal.frontend.StoreSettings;
@@ -128,11 +130,15 @@ final class Replica {
 
   /** Serves reads locally; nothing is proposed through this path. */
   private StoreEngine.Dependencies dependencies() {
+    Proposer unused =
+        proposal -> CompletableFuture.failedFuture(new UnavailableException("unused"));
     return new StoreEngine.Dependencies(
-        (command, timeout) -> CompletableFuture.failedFuture(new UnavailableException("unused")),
-        timeout -> CompletableFuture.completedFuture(null),
-        this::authority,
-        new SimulatedMember(self),
+        new Replication(
+            unused,
+            timeout -> CompletableFuture.completedFuture(null),
+            this::authority,
+            new SimulatedMember(self)),
+        unused,
         () -> new LocalMetrics(state, () -> 0),
         Runnable::run,
         Runnable::run,

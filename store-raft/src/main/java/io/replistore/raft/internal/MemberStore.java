@@ -13,9 +13,8 @@ import io.replistore.core.internal.common.threads.StoreThreads;
 import io.replistore.core.internal.common.util.Closer;
 import io.replistore.core.internal.common.util.ThreadFailures;
 import io.replistore.core.internal.engine.StoreEngine;
-import io.replistore.core.internal.engine.compaction.QuotaManager;
-import io.replistore.core.internal.engine.request.Proposer;
-import io.replistore.core.internal.engine.request.ReadBarrier;
+import io.replistore.core.internal.engine.WritePath;
+import io.replistore.core.internal.engine.request.Replication;
 import io.replistore.core.internal.engine.state.Availability;
 import io.replistore.core.internal.engine.state.Host;
 import io.replistore.core.internal.engine.state.LocalAttributes;
@@ -241,28 +240,28 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
   }
 
   private StoreEngine newStore(Runnable onClose) {
-    ReadBarrier barrier = timeout -> assembly().requests().await(timeout);
-    Proposer.WithIds proposer =
-        (command, id, timeout) -> assembly().requests().propose(command, id, timeout);
-    QuotaManager quota =
-        new QuotaManager(
+    Replication replication =
+        new Replication(
+            proposal -> assembly().requests().propose(proposal),
+            timeout -> assembly().requests().await(timeout),
+            () -> assembly().requests(),
+            cluster);
+    WritePath writes =
+        new WritePath(
+            state,
+            replication,
             config.autoCompaction(),
             disk.heapBytes(),
-            state,
-            proposer,
-            barrier,
             () -> assembly().isLeading(),
             config.requestTimeout());
-    closer.add(quota::close);
-    compaction = quota::compactIfDue;
+    closer.add(writes::close);
+    compaction = writes::compactIfDue;
     return new StoreEngine(
         state,
         settings,
         new StoreEngine.Dependencies(
-            quota.writes(),
-            barrier,
-            () -> assembly().requests(),
-            cluster,
+            replication,
+            writes,
             () -> assembly().metrics(),
             threads.callbacks(),
             threads.dispatch(),

@@ -18,7 +18,8 @@ import io.replistore.api.watch.Watcher;
 import io.replistore.core.internal.common.time.Ages;
 import io.replistore.core.internal.engine.request.LeaseAuthority;
 import io.replistore.core.internal.engine.request.LocalReader;
-import io.replistore.core.internal.engine.request.OverdueTouches;
+import io.replistore.core.internal.engine.request.Proposer;
+import io.replistore.core.internal.engine.request.Replication;
 import io.replistore.core.internal.engine.request.RequestProposer;
 import io.replistore.core.internal.engine.state.ClusterState;
 import io.replistore.core.internal.engine.state.LocalState;
@@ -51,20 +52,15 @@ final class EngineBackend implements Backend {
   EngineBackend(
       LocalState state,
       LocalReader reader,
-      StoreEngine.Dependencies dependencies,
+      Replication replication,
+      Proposer writes,
       Duration timeout) {
     this.state = state;
-    this.cluster = dependencies.cluster();
+    this.cluster = replication.cluster();
     this.timeout = timeout;
     this.reader = reader;
-    this.authority = dependencies.leases();
-    requests =
-        new RequestProposer(
-            state,
-            new OverdueTouches(state, dependencies.proposer(), dependencies.barrier(), authority),
-            dependencies.barrier(),
-            cluster::version,
-            timeout);
+    this.authority = replication.leases();
+    requests = new RequestProposer(state, writes, replication.barrier(), cluster::version, timeout);
     leases = new EngineLeases(state, reader, requests, authority, timeout);
     usage = new EngineUsage(state);
   }

@@ -22,10 +22,9 @@ import io.replistore.core.internal.common.threads.CloseOnce;
 import io.replistore.core.internal.common.util.Closer;
 import io.replistore.core.internal.engine.backup.BackupCreator;
 import io.replistore.core.internal.engine.backup.BackupJobs;
-import io.replistore.core.internal.engine.request.LeaseAuthority;
 import io.replistore.core.internal.engine.request.LocalReader;
 import io.replistore.core.internal.engine.request.Proposer;
-import io.replistore.core.internal.engine.request.ReadBarrier;
+import io.replistore.core.internal.engine.request.Replication;
 import io.replistore.core.internal.engine.state.ClusterState;
 import io.replistore.core.internal.engine.state.LocalState;
 import io.replistore.core.internal.frontend.Backend;
@@ -47,6 +46,7 @@ import java.util.function.Supplier;
 public final class StoreEngine implements ReplicatedStore {
   private final LocalState state;
   private final Dependencies dependencies;
+  private final ClusterState cluster;
   private final Backend backend;
   private final Frontend frontend;
   private final BackupJobs backups;
@@ -56,10 +56,7 @@ public final class StoreEngine implements ReplicatedStore {
   /**
    * The parts that are provided from outside.
    *
-   * @param proposer replicates writes
-   * @param barrier makes reads linearizable
-   * @param leases queries the member that tracks lease deadlines
-   * @param cluster the cluster state
+   * @param writes the {@link WritePath} in front of the replication's log
    * @param metrics supplies this member's metrics
    * @param callbacks runs dependent actions of the futures that the application gets, which may
    *     block
@@ -68,10 +65,8 @@ public final class StoreEngine implements ReplicatedStore {
    * @param isWaitedFor whether the calling thread is one that {@code onClose} may wait for
    */
   public record Dependencies(
-      Proposer proposer,
-      ReadBarrier barrier,
-      Supplier<LeaseAuthority> leases,
-      ClusterState cluster,
+      Replication replication,
+      Proposer writes,
       Supplier<Metrics> metrics,
       Executor callbacks,
       Executor ownCallbacks,
@@ -105,13 +100,14 @@ public final class StoreEngine implements ReplicatedStore {
   public StoreEngine(LocalState state, StoreSettings settings, Dependencies dependencies) {
     this.state = state;
     this.dependencies = dependencies;
+    Replication replication = dependencies.replication();
+    this.cluster = replication.cluster();
     Duration timeout = settings.requestTimeout();
-    LocalReader reader =
-        new LocalReader(state, dependencies.barrier(), dependencies.cluster(), timeout);
-    BackupCreator backupCreator = new BackupCreator(state, reader, dependencies.cluster(), timeout);
-    this.backups = new BackupJobs(state, backupCreator, dependencies.cluster());
+    LocalReader reader = new LocalReader(state, replication.barrier(), cluster, timeout);
+    BackupCreator backupCreator = new BackupCreator(state, reader, cluster, timeout);
+    this.backups = new BackupJobs(state, backupCreator, cluster);
     this.maintenance = new EngineMaintenance(state, reader, backupCreator, backups);
-    this.backend = new EngineBackend(state, reader, dependencies, timeout);
+    this.backend = new EngineBackend(state, reader, replication, dependencies.writes(), timeout);
     this.frontend = openFrontend(settings, state.alarmSources().recipes());
     this.closing =
         new CloseOnce(
@@ -162,7 +158,7 @@ public final class StoreEngine implements ReplicatedStore {
 
   @Override
   public Cluster cluster() {
-    return dependencies.cluster();
+    return cluster;
   }
 
   @Override
@@ -192,7 +188,6 @@ public final class StoreEngine implements ReplicatedStore {
       throw new StoreClosedException();
     }
     StoreMeta meta = state.store().meta();
-    ClusterState cluster = dependencies.cluster();
     return new StoreStatus(
         state.self(),
         // After a failure, the cluster state may briefly still report this member as leader.
@@ -222,7 +217,7 @@ public final class StoreEngine implements ReplicatedStore {
 
   @Override
   public Monitoring monitoring() {
-    return new EngineMonitoring(state, backups, dependencies.cluster(), dependencies.metrics());
+    return new EngineMonitoring(state, backups, cluster, dependencies.metrics());
   }
 
   @Override

@@ -95,7 +95,7 @@ class RequestTimeoutTest {
   private RequestProposer requests(
       CompletableFuture<Outcome> applied, CompletableFuture<Void> fresh) {
     return new RequestProposer(
-        state, (command, time) -> applied, time -> fresh, () -> ClusterVersion.CURRENT, TIMEOUT);
+        state, proposal -> applied, time -> fresh, () -> ClusterVersion.CURRENT, TIMEOUT);
   }
 
   private static Outcome compactedBy(MemberId member) {

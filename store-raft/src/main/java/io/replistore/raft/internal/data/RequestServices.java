@@ -9,12 +9,11 @@ import io.replistore.core.internal.common.memory.MemoryBudget;
 import io.replistore.core.internal.common.memory.MemoryBudget.Row;
 import io.replistore.core.internal.common.value.Outcome;
 import io.replistore.core.internal.engine.request.LeaseAuthority;
+import io.replistore.core.internal.engine.request.Proposal;
 import io.replistore.core.internal.engine.request.Proposer;
 import io.replistore.core.internal.engine.request.ReadBarrier;
 import io.replistore.core.internal.engine.request.ReadYourWrites;
 import io.replistore.core.internal.engine.state.LocalState;
-import io.replistore.core.internal.store.command.Command;
-import io.replistore.core.internal.store.command.RequestId;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.common.context.LeaderTracker;
 import io.replistore.raft.internal.common.context.MemberClock;
@@ -49,7 +48,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The engine's requests are rejected until this member has been added to the cluster.
  */
-public final class RequestServices implements Proposer.WithIds, ReadBarrier, LeaseAuthority {
+public final class RequestServices implements Proposer, ReadBarrier, LeaseAuthority {
   private final Members members;
   private final LeaderTracker leadership;
   private final JRaftPort port;
@@ -163,9 +162,8 @@ public final class RequestServices implements Proposer.WithIds, ReadBarrier, Lea
   }
 
   @Override
-  public CompletableFuture<Outcome> propose(
-      Command command, @Nullable RequestId id, Duration timeout) {
-    return accepts(timeout) ? proposer.propose(command, id, timeout) : rejected();
+  public CompletableFuture<Outcome> propose(Proposal proposal) {
+    return accepts(proposal.timeout()) ? proposer.propose(proposal) : rejected();
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.replistore.api.maintenance.AutoCompaction;
 import io.replistore.core.internal.common.duty.Duty;
 import io.replistore.core.internal.common.duty.DutyKind;
 import io.replistore.core.internal.common.value.Outcome;
+import io.replistore.core.internal.engine.request.Proposal;
 import io.replistore.core.internal.engine.request.Proposer;
 import io.replistore.core.internal.engine.state.LocalState;
 import io.replistore.core.internal.store.codec.StoreMeta;
@@ -153,7 +154,7 @@ public final class AutoCompactor implements AutoCloseable {
 
   private CompletableFuture<?> compact(long target, long now) {
     return proposer
-        .propose(new Command.Compact(target), timeout)
+        .propose(new Proposal(new Command.Compact(target), timeout))
         .whenComplete(
             (outcome, failure) -> {
               if (outcome instanceof Outcome.Done) {

@@ -7,6 +7,7 @@ import io.replistore.core.internal.common.duty.Duty;
 import io.replistore.core.internal.common.duty.DutyKind;
 import io.replistore.core.internal.common.util.Futures;
 import io.replistore.core.internal.common.value.Outcome;
+import io.replistore.core.internal.engine.request.Proposal;
 import io.replistore.core.internal.engine.request.Proposer;
 import io.replistore.core.internal.engine.request.ReadBarrier;
 import io.replistore.core.internal.engine.state.LocalState;
@@ -14,7 +15,6 @@ import io.replistore.core.internal.engine.state.Quota;
 import io.replistore.core.internal.store.apply.WriteCost;
 import io.replistore.core.internal.store.codec.StoreMeta;
 import io.replistore.core.internal.store.command.Command;
-import io.replistore.core.internal.store.command.RequestId;
 import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -41,7 +41,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>All of this happens outside the state machine, with commands that every release can apply.
  */
-final class QuotaCompactor implements Proposer.WithIds, AutoCloseable {
+final class QuotaCompactor implements Proposer, AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(QuotaCompactor.class);
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
   private static final CompletableFuture<Boolean> NOT_COMPACTED =
@@ -79,32 +79,19 @@ final class QuotaCompactor implements Proposer.WithIds, AutoCloseable {
   }
 
   @Override
-  public CompletableFuture<Outcome> propose(
-      Command command, @Nullable RequestId id, Duration limit) {
-    long cost = WriteCost.LOWER_BOUND.of(command);
+  public CompletableFuture<Outcome> propose(Proposal proposal) {
+    long cost = WriteCost.LOWER_BOUND.of(proposal.command());
     if (cost == 0) {
       // Applications delete and then compact at that revision, which fails if this comes first.
-      return proposer.propose(command, id, limit);
+      return proposer.propose(proposal);
     }
     Write write =
-        new Write(
-            command,
-            id != null,
-            cost,
-            limit,
-            state.ticker().nanos(),
-            state.store().meta().compactRevision());
-    return proposer.propose(command, id, limit).thenCompose(outcome -> onOutcome(write, outcome));
+        new Write(proposal, cost, state.ticker().nanos(), state.store().meta().compactRevision());
+    return proposer.propose(proposal).thenCompose(outcome -> onOutcome(write, outcome));
   }
 
   /** One attempt of a write, and the compact revision that this member had before it. */
-  private record Write(
-      Command command,
-      boolean hasId,
-      long cost,
-      Duration limit,
-      long beganNanos,
-      long compactRevision) {}
+  private record Write(Proposal proposal, long cost, long beganNanos, long compactRevision) {}
 
   private CompletableFuture<Outcome> onOutcome(Write write, Outcome outcome) {
     if (!(outcome instanceof Outcome.Rejected rejected
@@ -113,7 +100,7 @@ final class QuotaCompactor implements Proposer.WithIds, AutoCloseable {
       return CompletableFuture.completedFuture(outcome);
     }
     // A follower may not have applied the writes that filled the store yet.
-    return Futures.of(() -> barrier.await(write.limit()))
+    return Futures.of(() -> barrier.await(write.proposal().timeout()))
         .thenCompose(applied -> compactIfDue(write.cost()))
         .exceptionally(failure -> false)
         .thenCompose(compacted -> retry(write, outcome, compacted));
@@ -123,14 +110,15 @@ final class QuotaCompactor implements Proposer.WithIds, AutoCloseable {
   private CompletableFuture<Outcome> retry(Write write, Outcome rejection, boolean compacted) {
     boolean hasFreed =
         compacted || state.store().meta().compactRevision() > write.compactRevision();
-    if (hasFreed && write.hasId()) {
+    if (hasFreed && write.proposal().id() != null) {
       // The rejection is remembered for this ID, and only the caller can choose the next one.
       return CompletableFuture.completedFuture(
           new Outcome.Rejected(new ConditionFailedException()));
     }
-    Duration left = write.limit().minusNanos(state.ticker().nanos() - write.beganNanos());
+    Duration left =
+        write.proposal().timeout().minusNanos(state.ticker().nanos() - write.beganNanos());
     return hasFreed && left.toMillis() > 0
-        ? propose(write.command(), left)
+        ? propose(write.proposal().withTimeout(left))
         : CompletableFuture.completedFuture(rejection);
   }
 
@@ -202,7 +190,7 @@ final class QuotaCompactor implements Proposer.WithIds, AutoCloseable {
     }
     long revision = state.store().read(view -> view.revisionRetaining(retained.getAsLong()));
     return proposer
-        .propose(new Command.Compact(revision), timeout)
+        .propose(new Proposal(new Command.Compact(revision), timeout))
         .thenApply(outcome -> onCompacted(outcome, revision, meta, cost));
   }
 

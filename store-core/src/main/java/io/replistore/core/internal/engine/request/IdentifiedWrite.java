@@ -6,7 +6,6 @@ import io.replistore.api.lease.LeaseId;
 import io.replistore.core.internal.common.value.Outcome;
 import io.replistore.core.internal.store.command.Command;
 import io.replistore.core.internal.store.command.RequestId;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
@@ -17,14 +16,17 @@ import java.util.function.LongSupplier;
  */
 record IdentifiedWrite(Proposer proposer, WriteId id, LongSupplier history) implements Proposer {
   @Override
-  public CompletableFuture<Outcome> propose(Command command, Duration timeout) {
+  public CompletableFuture<Outcome> propose(Proposal proposal) {
     // A restore keeps the effect of a write, but not its outcome.
     if (id.history() == 0 || id.history() != history.getAsLong()) {
       return CompletableFuture.failedFuture(
           new UnavailableException(
               "the write's ID is of another cluster; this attempt was not applied"));
     }
-    return proposer.propose(command, requestId(command), timeout).thenApply(IdentifiedWrite::known);
+    Command command = proposal.command();
+    return proposer
+        .propose(new Proposal(command, requestId(command), proposal.timeout()))
+        .thenApply(IdentifiedWrite::known);
   }
 
   /**

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * member cannot read such puts, it grants ordinary leases first. The keys then expire as usual, but
  * a lease outlasts a key that is overwritten.
  */
-public final class KeyTtls implements Proposer.WithIds {
+public final class KeyTtls implements Proposer {
   private static final Duration VERSION_POLL = Duration.ofMillis(10);
 
   /** A new cluster gets its version right after its first election. */
@@ -36,7 +36,7 @@ public final class KeyTtls implements Proposer.WithIds {
   private final Supplier<ClusterVersion> version;
   private final RequestValidator validator;
 
-  KeyTtls(
+  public KeyTtls(
       LocalState state, Proposer proposer, ReadBarrier barrier, Supplier<ClusterVersion> version) {
     this.state = state;
     this.proposer = proposer;
@@ -46,10 +46,10 @@ public final class KeyTtls implements Proposer.WithIds {
   }
 
   @Override
-  public CompletableFuture<Outcome> propose(
-      Command command, @Nullable RequestId id, Duration timeout) {
+  public CompletableFuture<Outcome> propose(Proposal proposal) {
+    Command command = proposal.command();
     if (firstTtl(command).isEmpty()) {
-      return proposer.propose(command, id, timeout);
+      return proposer.propose(proposal);
     }
     if (state.leaseMemory().isFull()
         && !version.get().supports(ClusterVersion.Feature.LEASE_CLOCK)) {
@@ -57,13 +57,13 @@ public final class KeyTtls implements Proposer.WithIds {
     }
     Command limited = map(command, put -> put.ttl().map(ttl -> put.ttl(granted(ttl))).orElse(put));
     if (isSupported()) {
-      return proposer.propose(limited, id, timeout);
+      return proposer.propose(proposal.withCommand(limited));
     }
-    Deadline deadline = Deadline.after(timeout, state.ticker());
+    Deadline deadline = Deadline.after(proposal.timeout(), state.ticker());
     return barrier
-        .await(timeout)
+        .await(proposal.timeout())
         .thenCompose(caughtUp -> whenVersionIsKnown(VERSION_POLLS_MAX))
-        .thenCompose(known -> proposeCompatibly(limited, id, deadline));
+        .thenCompose(known -> proposeCompatibly(limited, proposal.id(), deadline));
   }
 
   private Duration granted(Duration ttl) {
@@ -88,14 +88,15 @@ public final class KeyTtls implements Proposer.WithIds {
       Command command, @Nullable RequestId id, Deadline deadline) {
     Optional<Duration> ttl = firstTtl(command);
     if (ttl.isEmpty() || isSupported()) {
-      return proposer.propose(command, id, deadline.left());
+      return proposer.propose(new Proposal(command, id, deadline.left()));
     }
     LeaseId lease = RequestProposer.newLeaseId();
     Command attached = map(command, put -> put.ttl().equals(ttl) ? put.lease(lease) : put);
     return proposer
         .propose(
-            new Command.LeaseGrant(lease, ttl.get().toMillis(), state.quota().bytes()),
-            deadline.left())
+            new Proposal(
+                new Command.LeaseGrant(lease, ttl.get().toMillis(), state.quota().bytes()),
+                deadline.left()))
         .thenCompose(
             outcome ->
                 outcome instanceof Outcome.Rejected

@@ -13,7 +13,6 @@ import io.replistore.core.internal.store.codec.IndexEntry;
 import io.replistore.core.internal.store.codec.LeaseCodec;
 import io.replistore.core.internal.store.codec.ScheduleCodec;
 import io.replistore.core.internal.store.command.Command;
-import io.replistore.core.internal.store.command.RequestId;
 import io.replistore.core.internal.store.lease.Lessor;
 import io.replistore.core.internal.store.lease.LessorOptions;
 import io.replistore.core.internal.store.mvcc.ReadView;
@@ -26,7 +25,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a touch from reviving a key that only exists because its expiry waits behind a backlog.
@@ -37,20 +35,20 @@ import org.jspecify.annotations.Nullable;
  */
 public record OverdueTouches(
     LocalState state, Proposer proposer, ReadBarrier barrier, Supplier<LeaseAuthority> leases)
-    implements Proposer.WithIds {
+    implements Proposer {
   /** Without a backlog, expiry is not this late, and a touch costs nothing more than a put. */
   private static final long BACKLOG_NANOS = 2 * LessorOptions.DEFAULT.tick().toNanos();
 
   @Override
-  public CompletableFuture<Outcome> propose(
-      Command command, @Nullable RequestId id, Duration timeout) {
+  public CompletableFuture<Outcome> propose(Proposal proposal) {
+    Command command = proposal.command();
     List<Bytes> keys = hasBacklog() ? touchedKeys(command.unconditional()) : List.of();
     if (keys.isEmpty()) {
-      return proposer.propose(command, id, timeout);
+      return proposer.propose(proposal);
     }
-    Deadline deadline = Deadline.after(timeout, state.ticker());
+    Deadline deadline = Deadline.after(proposal.timeout(), state.ticker());
     return barrier
-        .await(timeout)
+        .await(proposal.timeout())
         .thenApplyAsync(
             current -> state.store().read(view -> overdue(view, keys, command)),
             state.threads().background())
@@ -60,7 +58,7 @@ public record OverdueTouches(
                     overdue.stream()
                         .map(lease -> expire(lease, deadline.left()))
                         .toArray(CompletableFuture<?>[]::new)))
-        .thenCompose(expired -> proposer.propose(command, id, deadline.left()));
+        .thenCompose(expired -> proposer.propose(proposal.withTimeout(deadline.left())));
   }
 
   private boolean hasBacklog() {

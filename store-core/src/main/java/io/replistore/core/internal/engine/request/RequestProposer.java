@@ -53,7 +53,7 @@ public final class RequestProposer {
       Duration defaultTimeout) {
     this(
         state,
-        new KeyTtls(state, proposer, barrier, version),
+        proposer,
         barrier,
         new RequestValidator(state.limits()),
         defaultTimeout,
@@ -81,11 +81,11 @@ public final class RequestProposer {
 
   /** A proposer whose writes may use the reserve above the quota. */
   public RequestProposer withReserve() {
-    Proposer.WithIds keepingAlarm =
-        (command, id, timeout) -> {
+    Proposer keepingAlarm =
+        proposal -> {
           // Latches the alarm before this write clears it in the state machine.
           state.isFull();
-          return proposer.propose(command, id, timeout);
+          return proposer.propose(proposal);
         };
     return new RequestProposer(
         state, keepingAlarm, barrier, validator.withReserve(), defaultTimeout, version, true);
@@ -94,9 +94,10 @@ public final class RequestProposer {
   /** A proposer whose writes are applied only if {@code condition} holds. */
   public RequestProposer when(WriteCondition condition) {
     RequestValidator beside = validator.when(condition);
-    Proposer.WithIds conditional =
-        (command, id, timeout) ->
-            proposer.propose(new Command.Conditional(condition, command), id, timeout);
+    Proposer conditional =
+        proposal ->
+            proposer.propose(
+                proposal.withCommand(new Command.Conditional(condition, proposal.command())));
     return new RequestProposer(
         state, conditional, barrier, beside, defaultTimeout, version, isReserve);
   }
@@ -227,7 +228,8 @@ public final class RequestProposer {
         ? state
             .timings()
             .measureLater(
-                operation, () -> proposer.propose(command, timeout.orElse(defaultTimeout)))
+                operation,
+                () -> proposer.propose(new Proposal(command, timeout.orElse(defaultTimeout))))
         : CompletableFuture.failedFuture(rejection);
   }
 }

@@ -2,6 +2,7 @@ package io.replistore.core.internal.engine.standalone;
 
 import io.replistore.api.error.StoreException;
 import io.replistore.core.internal.common.value.Outcome;
+import io.replistore.core.internal.engine.request.Proposal;
 import io.replistore.core.internal.engine.request.Proposer;
 import io.replistore.core.internal.engine.state.LocalState;
 import io.replistore.core.internal.frontend.InFlightLimit;
@@ -9,7 +10,6 @@ import io.replistore.core.internal.store.apply.LogEntry;
 import io.replistore.core.internal.store.apply.StateMachine;
 import io.replistore.core.internal.store.command.Command;
 import io.replistore.core.internal.store.command.RequestId;
-import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * Applies the commands of a store without replication one after the other, in the order of the
  * calls.
  */
-final class LocalLog implements Proposer.WithIds {
+final class LocalLog implements Proposer {
   private static final Logger log = LoggerFactory.getLogger(LocalLog.class);
 
   /** There are no elections, so there is one term. */
@@ -45,11 +45,10 @@ final class LocalLog implements Proposer.WithIds {
   }
 
   @Override
-  public CompletableFuture<Outcome> propose(
-      Command command, @Nullable RequestId id, Duration timeout) {
+  public CompletableFuture<Outcome> propose(Proposal proposal) {
     return pending.admit(
         () -> {
-          CompletableFuture<Outcome> outcome = proposeQuietly(command, id);
+          CompletableFuture<Outcome> outcome = proposeQuietly(proposal.command(), proposal.id());
           state.threads().dispatcher().settle();
           return outcome;
         });

@@ -15,11 +15,12 @@ import io.replistore.core.internal.common.util.Upkeep;
 import io.replistore.core.internal.common.value.Outcome;
 import io.replistore.core.internal.engine.LocalMetrics;
 import io.replistore.core.internal.engine.StoreEngine;
-import io.replistore.core.internal.engine.compaction.QuotaManager;
+import io.replistore.core.internal.engine.WritePath;
 import io.replistore.core.internal.engine.request.LeaseAuthority;
 import io.replistore.core.internal.engine.request.LessorAuthority;
 import io.replistore.core.internal.engine.request.Proposer;
 import io.replistore.core.internal.engine.request.ReadBarrier;
+import io.replistore.core.internal.engine.request.Replication;
 import io.replistore.core.internal.engine.state.LessorListener;
 import io.replistore.core.internal.engine.state.LocalState;
 import io.replistore.core.internal.engine.state.StandaloneHost;
@@ -101,18 +102,19 @@ public final class LocalStore {
       closer.add(lessor::close);
       lessor.promote(action -> LessorListener.forEachTracked(state, action), Duration.ZERO);
       lessor.startClock(LocalLog.TERM, LessorListener.schedule(state), Duration.ZERO);
-      QuotaManager quota =
-          new QuotaManager(
-              autoCompaction,
-              storage instanceof InMemoryStorage ? MemoryBudget.inMemoryBytes() : 0,
+      Replication replication = newReplication();
+      long heapBytes = storage instanceof InMemoryStorage ? MemoryBudget.inMemoryBytes() : 0;
+      WritePath writes =
+          new WritePath(
               state,
-              log,
-              NO_BARRIER,
+              replication,
+              autoCompaction,
+              heapBytes,
               lessor::isInCharge,
               settings.requestTimeout());
-      closer.add(quota::close);
+      closer.add(writes::close);
       closer.add(() -> threads.ifPresent(StoreThreads::beginClosing));
-      engine = newEngine(quota.writes(), settings);
+      engine = newEngine(replication, writes, settings);
       closer.add(failures::close);
       failures.stopBy(error -> state.onStopped());
     } catch (RuntimeException | Error e) {
@@ -150,22 +152,25 @@ public final class LocalStore {
     return new LocalStore(storage, settings, ticker, autoCompaction).engine;
   }
 
-  private StoreEngine newEngine(Proposer writes, StoreSettings settings) {
-    Executor callbacks = threads.<Executor>map(StoreThreads::callbacks).orElse(this::callInline);
-    Executor ownCallbacks = threads.<Executor>map(StoreThreads::dispatch).orElse(this::callInline);
+  private Replication newReplication() {
     Executor listeners =
         threads.<Executor>map(t -> t.ofState().listeners()).orElse(this::callInline);
     LeaseAuthority leases =
         new LessorAuthority(state, lessor, () -> new Term(LocalLog.TERM), this::runAndSettle);
+    return new Replication(
+        log, NO_BARRIER, () -> leases, new SingleMemberCluster(state, listeners));
+  }
+
+  private StoreEngine newEngine(Replication replication, Proposer writes, StoreSettings settings) {
+    Executor callbacks = threads.<Executor>map(StoreThreads::callbacks).orElse(this::callInline);
+    Executor ownCallbacks = threads.<Executor>map(StoreThreads::dispatch).orElse(this::callInline);
     StoreEngine.Metrics metrics = new LocalMetrics(state, log::pendingCount);
     return new StoreEngine(
         state,
         settings,
         new StoreEngine.Dependencies(
+            replication,
             writes,
-            NO_BARRIER,
-            () -> leases,
-            new SingleMemberCluster(state, listeners),
             () -> metrics,
             callbacks,
             ownCallbacks,

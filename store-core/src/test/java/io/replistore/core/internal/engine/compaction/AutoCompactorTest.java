@@ -41,8 +41,8 @@ class AutoCompactorTest {
         AutoCompactor.start(
             AutoCompaction.keepRevisions(10),
             state,
-            (command, timeout) -> {
-              proposals.add(command);
+            proposal -> {
+              proposals.add(proposal.command());
               return outcome;
             },
             () -> isLeader,

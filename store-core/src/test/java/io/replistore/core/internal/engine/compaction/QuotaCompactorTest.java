@@ -49,7 +49,7 @@ class QuotaCompactorTest {
         new QuotaCompactor(
             state,
             new Quota(0),
-            (command, timeout) -> propose(command),
+            proposal -> propose(proposal.command()),
             timeout -> CompletableFuture.completedFuture(null),
             () -> true,
             Duration.ofSeconds(5))) {

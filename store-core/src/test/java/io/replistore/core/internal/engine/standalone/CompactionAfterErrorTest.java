@@ -9,6 +9,7 @@ import io.replistore.api.kv.PutOptions;
 import io.replistore.api.maintenance.AutoCompaction;
 import io.replistore.core.internal.engine.TestState;
 import io.replistore.core.internal.engine.compaction.AutoCompactor;
+import io.replistore.core.internal.engine.request.Proposal;
 import io.replistore.core.internal.engine.request.Proposer;
 import io.replistore.core.internal.engine.state.LocalState;
 import io.replistore.core.internal.store.command.Command;
@@ -29,17 +30,17 @@ class CompactionAfterErrorTest {
       LocalLog log = new LocalLog(state, term -> OptionalLong.empty(), new AfterApply());
       AtomicBoolean isShort = new AtomicBoolean(true);
       Proposer proposer =
-          (command, timeout) -> {
+          proposal -> {
             if (isShort.getAndSet(false)) {
               throw new OutOfMemoryError("Java heap space");
             }
-            return log.propose(command, timeout);
+            return log.propose(proposal);
           };
       AutoCompactor.start(
           AutoCompaction.keepRevisions(1), state, proposer, () -> true, Duration.ofSeconds(1));
       Op.Put put = new Op.Put(Bytes.utf8("a"), Bytes.utf8("1"), PutOptions.DEFAULT);
       for (int i = 0; i < 10; i++) {
-        log.propose(new Command.Put(put, 0), Duration.ofSeconds(1)).join();
+        log.propose(new Proposal(new Command.Put(put, 0), Duration.ofSeconds(1))).join();
       }
 
       // The manual clock throws what the system clock only logs.

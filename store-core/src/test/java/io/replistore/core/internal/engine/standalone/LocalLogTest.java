@@ -10,6 +10,7 @@ import io.replistore.api.error.OverloadedException;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.PutOptions;
 import io.replistore.core.internal.engine.TestState;
+import io.replistore.core.internal.engine.request.Proposal;
 import io.replistore.core.internal.engine.state.LocalState;
 import io.replistore.core.internal.store.command.Command;
 import java.time.Duration;
@@ -48,12 +49,12 @@ class LocalLogTest {
       begun.await();
 
       assertThat(log.pendingCount()).isEqualTo(1);
-      assertThatThrownBy(log.propose(PUT, Duration.ofSeconds(1))::join)
+      assertThatThrownBy(log.propose(new Proposal(PUT, Duration.ofSeconds(1)))::join)
           .cause()
           .isInstanceOf(OverloadedException.class);
       resume.countDown();
       first.join();
-      assertThat(log.propose(PUT, Duration.ofSeconds(1))).isCompleted();
+      assertThat(log.propose(new Proposal(PUT, Duration.ofSeconds(1)))).isCompleted();
     }
   }
 
@@ -92,7 +93,7 @@ class LocalLogTest {
         new Thread(
             () -> {
               for (int i = 0; i < commands; i++) {
-                log.propose(PUT, Duration.ofSeconds(1)).join();
+                log.propose(new Proposal(PUT, Duration.ofSeconds(1))).join();
               }
             },
             name);

@@ -10,6 +10,7 @@ import io.replistore.core.internal.common.memory.MemoryBudget.Row;
 import io.replistore.core.internal.common.time.Deadline;
 import io.replistore.core.internal.common.time.OpenRequests;
 import io.replistore.core.internal.common.value.Outcome;
+import io.replistore.core.internal.engine.request.Proposal;
 import io.replistore.core.internal.engine.request.Proposer;
 import io.replistore.core.internal.engine.request.ReadYourWrites;
 import io.replistore.core.internal.store.command.Command;
@@ -42,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * proposer has a random session ID and numbers its commands; the state machine uses this pair to
  * deduplicate retries.
  */
-public final class RaftProposer implements Proposer.WithIds {
+public final class RaftProposer implements Proposer {
   private final LeaderTracker leadership;
   private final LongSupplier appliedIndex;
   private final ReadYourWrites readYourWrites;
@@ -128,18 +129,20 @@ public final class RaftProposer implements Proposer.WithIds {
   }
 
   @Override
-  public CompletableFuture<Outcome> propose(
-      Command command, @Nullable RequestId id, Duration timeout) {
+  public CompletableFuture<Outcome> propose(Proposal proposal) {
+    Command command = proposal.command();
+    RequestId id = proposal.id();
     RequestId requestId =
         id != null
             ? id
             : new RequestId(session, sequence.getAndIncrement(), appliedIndex.getAsLong());
     try {
-      LocalProposal proposal = new LocalProposal(this, command, requestId, id != null, timeout);
+      LocalProposal local =
+          new LocalProposal(this, command, requestId, id != null, proposal.timeout());
       if (!command.kind().isClientWrite()) {
         throw new InternalErrorException(command.kind() + " must not be retried", null);
       }
-      return begin(proposal, pendingMax);
+      return begin(local, pendingMax);
     } catch (StoreException e) {
       return CompletableFuture.failedFuture(e);
     }

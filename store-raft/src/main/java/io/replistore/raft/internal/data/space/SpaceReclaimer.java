@@ -2,6 +2,7 @@ package io.replistore.raft.internal.data.space;
 
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.core.internal.common.time.Deadline;
+import io.replistore.core.internal.engine.request.Proposal;
 import io.replistore.core.internal.engine.request.Proposer;
 import io.replistore.core.internal.engine.request.ReadBarrier;
 import io.replistore.core.internal.engine.state.LocalState;
@@ -197,7 +198,7 @@ public final class SpaceReclaimer {
     await(snapshots.whenFinished()::isDone);
     try {
       // jraft takes no snapshot without a new entry.
-      proposer.propose(Command.noOp(), config.requestTimeout()).join();
+      proposer.propose(new Proposal(Command.noOp(), config.requestTimeout())).join();
       barrier.await(config.requestTimeout()).join();
     } finally {
       // Also without a quorum, which may be missing only for lack of space.

@@ -7,6 +7,7 @@ import io.replistore.api.Term;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.kv.CompactResult;
 import io.replistore.core.internal.common.value.Outcome;
+import io.replistore.core.internal.engine.request.Proposal;
 import io.replistore.core.internal.store.command.Command;
 import io.replistore.core.time.ManualTicker;
 import io.replistore.raft.internal.common.context.FakeCalls;
@@ -67,7 +68,7 @@ public final class ProposerFixture {
   }
 
   CompletableFuture<Outcome> propose() {
-    return proposer.propose(COMMAND, TIMEOUT);
+    return proposer.propose(new Proposal(COMMAND, TIMEOUT));
   }
 
   /** Fills the proposer to capacity. */

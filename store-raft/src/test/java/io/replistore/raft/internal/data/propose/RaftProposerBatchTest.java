@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.NoSpaceException;
 import io.replistore.core.internal.common.value.Outcome;
+import io.replistore.core.internal.engine.request.Proposal;
 import io.replistore.core.time.ManualTicker;
 import io.replistore.raft.internal.common.context.Failure;
 import io.replistore.raft.internal.common.context.FakeCalls;
@@ -38,9 +39,11 @@ class RaftProposerBatchTest {
   /** Proposes two commands, which make the next ones wait, and then {@code more}. */
   private List<CompletableFuture<Outcome>> proposeTwoAnd(int more) {
     RaftProposer busy = fixture.newProposer(100);
-    assertThat(busy.propose(COMMAND, TIMEOUT)).isNotDone();
-    assertThat(busy.propose(COMMAND, TIMEOUT)).isNotDone();
-    return IntStream.range(0, more).mapToObj(i -> busy.propose(COMMAND, TIMEOUT)).toList();
+    assertThat(busy.propose(new Proposal(COMMAND, TIMEOUT))).isNotDone();
+    assertThat(busy.propose(new Proposal(COMMAND, TIMEOUT))).isNotDone();
+    return IntStream.range(0, more)
+        .mapToObj(i -> busy.propose(new Proposal(COMMAND, TIMEOUT)))
+        .toList();
   }
 
   @Test
@@ -62,7 +65,7 @@ class RaftProposerBatchTest {
   void propose_callersProposeAgainWhenNotified_allShareTheNextEntry() {
     leadership.lead(3);
     RaftProposer busy = fixture.newProposer(100);
-    assertThat(busy.propose(COMMAND, TIMEOUT)).isNotDone();
+    assertThat(busy.propose(new Proposal(COMMAND, TIMEOUT))).isNotDone();
     propose(busy);
     IntStream.range(0, 3).forEach(i -> propose(busy));
     port.lastProposal().applied(OUTCOME);
@@ -74,7 +77,8 @@ class RaftProposerBatchTest {
 
   /** A closed-loop caller. */
   private static void propose(RaftProposer busy) {
-    CompletableFuture<?> unused = busy.propose(COMMAND, TIMEOUT).thenRun(() -> propose(busy));
+    CompletableFuture<?> unused =
+        busy.propose(new Proposal(COMMAND, TIMEOUT)).thenRun(() -> propose(busy));
   }
 
   @Test
@@ -109,9 +113,9 @@ class RaftProposerBatchTest {
   void propose_formerLeaderDoesNotRespond_blocksNoCommand() {
     leadership.follow(OTHER, 3);
     RaftProposer busy = fixture.newProposer(100);
-    assertThat(busy.propose(COMMAND, TIMEOUT)).isNotDone();
+    assertThat(busy.propose(new Proposal(COMMAND, TIMEOUT))).isNotDone();
     leadership.follow(THIRD, 4);
-    CompletableFuture<Outcome> future = busy.propose(COMMAND, TIMEOUT);
+    CompletableFuture<Outcome> future = busy.propose(new Proposal(COMMAND, TIMEOUT));
 
     assertThat(calls.last().target()).isEqualTo(THIRD);
     calls.last().done(OUTCOME);

@@ -20,6 +20,7 @@ import io.replistore.api.kv.Op;
 import io.replistore.api.kv.PutOptions;
 import io.replistore.core.internal.common.memory.ByteBudget;
 import io.replistore.core.internal.common.value.Outcome;
+import io.replistore.core.internal.engine.request.Proposal;
 import io.replistore.core.internal.store.command.Command;
 import io.replistore.core.internal.store.command.RequestId;
 import io.replistore.core.internal.store.members.MemberChange;
@@ -62,7 +63,9 @@ class RaftProposerTest {
   void propose_commandOfALeader_isNeverSent() {
     leadership.follow(OTHER, 3);
 
-    assertThat(Failure.of(proposer.propose(new Command.LeaseCheckpoint(List.of()), TIMEOUT)))
+    assertThat(
+            Failure.of(
+                proposer.propose(new Proposal(new Command.LeaseCheckpoint(List.of()), TIMEOUT))))
         .isInstanceOf(InternalErrorException.class);
     assertThat(calls.calls).isEmpty();
   }
@@ -117,7 +120,7 @@ class RaftProposerTest {
     leadership.follow(OTHER, 3);
     RaftProposer busy = fixture.newProposer(3);
     for (int i = 0; i < 3; i++) {
-      assertThat(busy.propose(COMMAND, TIMEOUT)).isNotDone();
+      assertThat(busy.propose(new Proposal(COMMAND, TIMEOUT))).isNotDone();
     }
 
     calls.last().done(ProposerFixture.outcomeAt(FakeContext.REVISION + 1));
@@ -198,7 +201,7 @@ class RaftProposerTest {
         new Command.BeginMemberChange(1, new MemberChange.AddLearner(OTHER, "no address"));
     leadership.lead(7);
 
-    assertThat(Failure.of(proposer.propose(unreadable, TIMEOUT)))
+    assertThat(Failure.of(proposer.propose(new Proposal(unreadable, TIMEOUT))))
         .isInstanceOf(InvalidArgumentException.class)
         .hasMessageContaining("BeginMemberChange, malformed address");
     assertThat(Failure.of(proposer.proposeInTerm(unreadable, 7, TIMEOUT)))
@@ -217,7 +220,7 @@ class RaftProposerTest {
 
     assertThat(first.afterIndex()).isEqualTo(COMMITTED);
     assertThat(second).isEqualTo(new RequestId(first.session(), first.sequence() + 1, COMMITTED));
-    assertThat(fixture.newProposer(2).propose(COMMAND, TIMEOUT)).isNotDone();
+    assertThat(fixture.newProposer(2).propose(new Proposal(COMMAND, TIMEOUT))).isNotDone();
     assertThat(CommandCodec.decode(port.lastProposal().command()).requestId().session())
         .isNotEqualTo(first.session());
   }
@@ -247,19 +250,20 @@ class RaftProposerTest {
   void propose_tooManyBytesPending_rejectsOnlyLargeCommandsUntilOneCompletes() {
     leadership.lead(3);
     RaftProposer small = fixture.newProposerOfBytes(5L * ByteBudget.SMALL_BYTES);
-    CompletableFuture<Outcome> larger = small.propose(put(6 * ByteBudget.SMALL_BYTES), TIMEOUT);
+    CompletableFuture<Outcome> larger =
+        small.propose(new Proposal(put(6 * ByteBudget.SMALL_BYTES), TIMEOUT));
     assertThat(larger).isNotDone(); // a single command always fits
-    assertThat(Failure.of(small.propose(put(2 * ByteBudget.SMALL_BYTES), TIMEOUT)))
+    assertThat(Failure.of(small.propose(new Proposal(put(2 * ByteBudget.SMALL_BYTES), TIMEOUT))))
         .isInstanceOf(OverloadedException.class)
         .hasMessageContainingAll("memoryBytes", "was not applied", "reduce concurrency");
-    assertThat(small.propose(COMMAND, TIMEOUT)).isNotDone();
+    assertThat(small.propose(new Proposal(COMMAND, TIMEOUT))).isNotDone();
     assertThat(small.pendingCount()).isEqualTo(2);
 
     port.proposals.get(0).applied(OUTCOME);
 
     assertThat(larger).isCompletedWithValue(OUTCOME);
-    assertThat(small.propose(put(2 * ByteBudget.SMALL_BYTES), TIMEOUT)).isNotDone();
-    assertThat(small.propose(put(2 * ByteBudget.SMALL_BYTES), TIMEOUT)).isNotDone();
+    assertThat(small.propose(new Proposal(put(2 * ByteBudget.SMALL_BYTES), TIMEOUT))).isNotDone();
+    assertThat(small.propose(new Proposal(put(2 * ByteBudget.SMALL_BYTES), TIMEOUT))).isNotDone();
   }
 
   private static Command put(int bytes) {
@@ -371,8 +375,8 @@ class RaftProposerTest {
         command ->
             command.equals(large) ? Optional.of(new WriteObstacle(full, true)) : Optional.empty());
 
-    CompletableFuture<Outcome> waiting = proposer.propose(large, TIMEOUT);
-    assertThat(Failure.of(proposer.propose(large, TIMEOUT)))
+    CompletableFuture<Outcome> waiting = proposer.propose(new Proposal(large, TIMEOUT));
+    assertThat(Failure.of(proposer.propose(new Proposal(large, TIMEOUT))))
         .isInstanceOf(OverloadedException.class);
     CompletableFuture<Outcome> admitted = fixture.propose();
     port.lastProposal().applied(OUTCOME);

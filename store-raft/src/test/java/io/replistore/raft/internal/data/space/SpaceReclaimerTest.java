@@ -42,7 +42,7 @@ class SpaceReclaimerTest {
               config,
               disk(),
               state,
-              (command, timeout) -> {
+              proposal -> {
                 isLogLong = staysLong;
                 return CompletableFuture.completedFuture(null);
               },

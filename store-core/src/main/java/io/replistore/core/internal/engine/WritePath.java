@@ -1,0 +1,70 @@
+package io.replistore.core.internal.engine;
+
+import io.replistore.api.maintenance.AutoCompaction;
+import io.replistore.core.internal.common.value.Outcome;
+import io.replistore.core.internal.engine.compaction.QuotaManager;
+import io.replistore.core.internal.engine.request.KeyTtls;
+import io.replistore.core.internal.engine.request.OverdueTouches;
+import io.replistore.core.internal.engine.request.Proposal;
+import io.replistore.core.internal.engine.request.Proposer;
+import io.replistore.core.internal.engine.request.ReadBarrier;
+import io.replistore.core.internal.engine.request.Replication;
+import io.replistore.core.internal.engine.state.LocalState;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+
+/**
+ * The steps between a validated command and the log. Each step wraps the next one on the caller's
+ * thread, and adds neither a queue nor a thread. A write passes them in this order:
+ *
+ * <ol>
+ *   <li>{@link KeyTtls} applies the limits to the TTLs of puts.
+ *   <li>{@link OverdueTouches} keeps a touch from reviving a key whose expiry is overdue.
+ *   <li>{@link QuotaManager} compacts and retries if the history has filled the quota.
+ *   <li>The {@linkplain Replication#log log} commits and applies the command.
+ * </ol>
+ */
+public final class WritePath implements Proposer, AutoCloseable {
+  private final QuotaManager quota;
+  private final Proposer first;
+
+  /**
+   * Also starts the compactions that {@code rule} calls for.
+   *
+   * @param heapBytes the heap that the data may take; 0 if the data is on disk
+   * @param isLeader whether this member runs the scheduled compactions
+   * @param timeout the timeout of a compaction
+   */
+  public WritePath(
+      LocalState state,
+      Replication replication,
+      AutoCompaction rule,
+      long heapBytes,
+      BooleanSupplier isLeader,
+      Duration timeout) {
+    ReadBarrier barrier = replication.barrier();
+    quota = new QuotaManager(rule, heapBytes, state, replication.log(), barrier, isLeader, timeout);
+    // From the log outwards.
+    Proposer writes = quota.writes();
+    writes = new OverdueTouches(state, writes, barrier, replication.leases());
+    writes = new KeyTtls(state, writes, barrier, replication.cluster()::version);
+    first = writes;
+  }
+
+  @Override
+  public CompletableFuture<Outcome> propose(Proposal proposal) {
+    return first.propose(proposal);
+  }
+
+  /** See {@link QuotaManager#compactIfDue}. */
+  public CompletableFuture<?> compactIfDue() {
+    return quota.compactIfDue();
+  }
+
+  /** Stops the compactions. */
+  @Override
+  public void close() {
+    quota.close();
+  }
+}
