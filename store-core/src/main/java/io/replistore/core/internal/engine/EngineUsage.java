@@ -10,7 +10,9 @@ import io.replistore.core.internal.store.mvcc.usage.UsageScan;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Measures usage on the callers' threads, one at a time, so that it takes at most one CPU. */
+/**
+ * Measures usage on the callers' threads, one at a time, so that measuring takes at most one CPU.
+ */
 final class EngineUsage {
   static final int CALLS_MAX = 4;
 

@@ -60,7 +60,7 @@ public final class StoreEngine implements ReplicatedStore {
    * @param metrics supplies this member's metrics
    * @param callbacks runs dependent actions of the futures that the application gets, which may
    *     block
-   * @param ownCallbacks runs those of the library itself; must not be the apply thread
+   * @param ownCallbacks runs the dependent actions of the library; must not be the apply thread
    * @param onClose closes all these parts and the local state; called once
    * @param isWaitedFor whether the calling thread is one that {@code onClose} may wait for
    */
@@ -92,7 +92,7 @@ public final class StoreEngine implements ReplicatedStore {
   /**
    * The current load of a member.
    *
-   * @param readsForRevision the reads waiting for it to reach a revision
+   * @param readsForRevision the reads waiting for the member to reach a revision
    * @param watchers the number of watchers
    */
   public record Load(int readsForRevision, int watchers) {}

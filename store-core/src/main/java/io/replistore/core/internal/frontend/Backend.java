@@ -10,8 +10,8 @@ import io.replistore.core.internal.recipes.session.SessionJournal;
 import java.time.Duration;
 
 /**
- * What differs between a member and a client: how a request reaches the data. A member serves it
- * from its own state and its log, and a client sends it to a server. Thread-safe.
+ * What differs between a member and a client: how a request reaches the data. A member serves
+ * requests from its own state and its log, and a client sends them to a server. Thread-safe.
  */
 public interface Backend {
   /**

@@ -90,7 +90,8 @@ public final class Callbacks implements Executor {
 
   /**
    * Like {@link #after}, for a response that must be consumed while {@code function} runs. The
-   * function passes it to its second argument, which runs all dependent stages registered so far.
+   * function passes the response to its second argument, which runs all dependent stages registered
+   * so far.
    */
   public <T, R> CompletableFuture<R> afterUsing(
       Supplier<CompletableFuture<T>> request, BiConsumer<? super T, Consumer<R>> function) {

@@ -45,7 +45,7 @@ public final class Frontend {
    * What the member or client provides besides its backend.
    *
    * @param callbacks runs the dependent actions of the application's futures, which may block
-   * @param ownCallbacks runs those of the library; must not be the apply thread
+   * @param ownCallbacks runs the dependent actions of the library; must not be the apply thread
    * @param timings measures requests
    * @param duties where recipes report their cleanup
    * @param health where recipes report that they cannot work

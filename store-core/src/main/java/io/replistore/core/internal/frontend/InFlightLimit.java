@@ -25,8 +25,8 @@ public final class InFlightLimit {
   }
 
   /**
-   * Runs {@code request} and returns its future. If the limit is reached, it is not run, and the
-   * future fails with an {@link OverloadedException}.
+   * Runs {@code request} and returns its future. If the limit is reached, the request is not run,
+   * and the future fails with an {@link OverloadedException}.
    */
   public <T> CompletableFuture<T> admit(Supplier<CompletableFuture<T>> request) {
     if (inside.incrementAndGet() > maximum) {

@@ -155,8 +155,8 @@ public final class LatencyRecorder implements TimingListener, RequestTimings {
   }
 
   /**
-   * Wraps an application listener and contains its exceptions. It is also called on the apply
-   * thread, where an exception would stop every member at the same entry.
+   * Wraps an application listener and contains its exceptions. The listener is also called on the
+   * apply thread, where an exception would stop every member at the same entry.
    */
   private static final class Added implements TimingListener {
     private static final String NAME = "a timing listener";

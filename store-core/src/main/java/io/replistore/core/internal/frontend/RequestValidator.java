@@ -18,9 +18,14 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Checks everything about a request that does not depend on the state, before it is proposed. */
+/**
+ * Checks everything about a request that does not depend on the state, before the request is
+ * proposed.
+ */
 public final class RequestValidator {
-  /** A condition does not count against {@code requestBytesMax}, so it has its own limit. */
+  /**
+   * A condition does not count against {@code requestBytesMax}, so conditions have their own limit.
+   */
   private static final int CONDITION_BYTES_MAX = 64 * 1024;
 
   /** How much an operation or compare counts in addition to its keys and values. */
@@ -127,7 +132,7 @@ public final class RequestValidator {
     }
   }
 
-  /** Checks {@code condition}, and returns the validator for the writes that have it. */
+  /** Checks {@code condition}, and returns the validator for the writes with that condition. */
   public RequestValidator when(WriteCondition condition) {
     long bytes = (long) Long.BYTES * condition.leases().size();
     for (Compare compare : condition.compares()) {

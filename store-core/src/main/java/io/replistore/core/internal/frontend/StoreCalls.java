@@ -12,7 +12,7 @@ import java.util.function.BiFunction;
 /**
  * The requests of a {@link Backend}, in their blocking and asynchronous forms.
  *
- * @param committer commits a transaction, and blocks until it has the result
+ * @param committer commits a transaction, and blocks until the result is known
  */
 public record StoreCalls(
     KeyValueStore kv,

@@ -32,8 +32,8 @@ import org.slf4j.LoggerFactory;
  *
  * <ul>
  *   <li>A write of this member has used space. This keeps pace with any write rate.
- *   <li>A write was rejected because those in flight outran the compaction. It is retried after the
- *       compaction, which is safe because a rejected command has changed nothing.
+ *   <li>A write was rejected because the writes in flight outran the compaction. The write is
+ *       retried after the compaction, which is safe because a rejected command has changed nothing.
  *   <li>The leader polls while the store is near its quota. This covers a store that is opened
  *       full, deletes, and writes by members of older releases.
  *   <li>This member has measured its volume.
@@ -90,7 +90,7 @@ final class QuotaCompactor implements Proposer, AutoCloseable {
     return proposer.propose(proposal).thenCompose(outcome -> onOutcome(write, outcome));
   }
 
-  /** One attempt of a write, and the compact revision that this member had before it. */
+  /** One attempt of a write, and the compact revision that this member had before the attempt. */
   private record Write(Proposal proposal, long cost, long beganNanos, long compactRevision) {}
 
   private CompletableFuture<Outcome> onOutcome(Write write, Outcome outcome) {

@@ -23,7 +23,7 @@ public final class QuotaManager implements AutoCloseable {
   /**
    * Starts to apply {@code rule}.
    *
-   * @param heapBytes the heap that the data may take; 0 if it is on disk
+   * @param heapBytes the heap that the data may take; 0 if the data is on disk
    * @param isLeader whether this member runs the scheduled compactions
    * @param timeout the timeout of a compaction
    */

@@ -20,9 +20,9 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prepares the puts with a TTL for the log: it applies this member's limits to the TTL. While some
- * member cannot read such puts, it grants ordinary leases first. The keys then expire as usual, but
- * a lease outlasts a key that is overwritten.
+ * Prepares the puts with a TTL for the log, by applying this member's limits to the TTL. While some
+ * member cannot read such puts, this step grants ordinary leases first. The keys then expire as
+ * usual, but a lease outlasts a key that is overwritten.
  */
 public final class KeyTtls implements Proposer {
   private static final Duration VERSION_POLL = Duration.ofMillis(10);

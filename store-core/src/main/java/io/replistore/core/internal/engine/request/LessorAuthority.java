@@ -107,7 +107,7 @@ public record LessorAuthority(LocalState state, Lessor lessor, Supplier<Term> te
     }
   }
 
-  /** Rounded up, so that it is only zero if the lease has expired. */
+  /** Rounded up, so that the result is only zero if the lease has expired. */
   private static long remainingMillis(ReadView view, LeaseCodec.Entry lease, long nanos) {
     if (!lease.isScheduled()) {
       return lease.ttlMillis();

@@ -137,7 +137,7 @@ public final class LocalReader {
     return state.read(view -> RangeReader.readPage(view, range, options, at, size));
   }
 
-  /** The revision that {@code options} select. Throws if it cannot be read. */
+  /** The revision that {@code options} select. Throws if that revision cannot be read. */
   private long pinnedRevision(GetOptions options) {
     return state.read(
         view -> {

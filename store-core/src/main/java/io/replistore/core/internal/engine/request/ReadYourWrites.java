@@ -25,7 +25,7 @@ import java.util.function.UnaryOperator;
  *
  * <p>If this member does not reach the revision before the timeout, the request fails instead. If
  * the member stops in the meantime, the response is returned anyway, because no later response from
- * this member can contradict it.
+ * this member can contradict that response.
  *
  * @param gate belongs to the member {@code self}
  */
@@ -33,8 +33,9 @@ public record ReadYourWrites(MemberId self, RevisionGate gate, Ticker ticker) {
   private static final long NO_REVISION = 0;
 
   /**
-   * Returns {@code given}, the outcome of a write, when this member has reached its revision; fails
-   * with an {@link IndeterminateException} if that takes longer than {@code timeout}.
+   * Returns {@code given}, the outcome of a write, when this member has reached the write's
+   * revision; fails with an {@link IndeterminateException} if that takes longer than {@code
+   * timeout}.
    */
   public CompletableFuture<Outcome> outcome(Outcome.Done given, Duration timeout) {
     return hold(
@@ -49,8 +50,9 @@ public record ReadYourWrites(MemberId self, RevisionGate gate, Ticker ticker) {
   }
 
   /**
-   * Returns the result of {@code question} when this member has reached its revision; fails with a
-   * {@link DeadlineExceededException} if that takes longer than {@code timeout} from now.
+   * Returns the result of {@code question} when this member has reached the result's revision;
+   * fails with a {@link DeadlineExceededException} if that takes longer than {@code timeout} from
+   * now.
    */
   public <T extends Result> CompletableFuture<T> result(
       CompletableFuture<T> question, Duration timeout) {
@@ -64,7 +66,8 @@ public record ReadYourWrites(MemberId self, RevisionGate gate, Ticker ticker) {
    *
    * <p>Another member's response gets this member's revision: a leader renews while its apply lags.
    *
-   * @param readable the newest revision that reads return here; the gate reaches it a moment later
+   * @param readable the newest revision that reads return here; the gate reaches that revision a
+   *     moment later
    */
   public CompletableFuture<Lease> renewal(
       CompletableFuture<Lease> renewed, Duration timeout, LongSupplier readable) {
@@ -82,7 +85,7 @@ public record ReadYourWrites(MemberId self, RevisionGate gate, Ticker ticker) {
         new Header(reported.member(), Revision.of(here), reported.term()), lease.id(), lease.ttl());
   }
 
-  /** What this member must have reached before it returns {@code result}. */
+  /** The revision that this member must reach before returning {@code result}. */
   private long needed(Result result) {
     return result.header().member().equals(self) ? NO_REVISION : revision(result);
   }

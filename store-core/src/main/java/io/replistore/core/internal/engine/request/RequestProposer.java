@@ -42,7 +42,10 @@ public final class RequestProposer {
   private final long quotaBytes;
   private final Supplier<ClusterVersion> version;
 
-  /** Whether it may use the reserve. The only leases that do are those of sessions. */
+  /**
+   * Whether writes may exceed the quota by the reserve. Among lease grants, only the grants of
+   * sessions may.
+   */
   private final boolean isReserve;
 
   public RequestProposer(
@@ -103,8 +106,8 @@ public final class RequestProposer {
   }
 
   /**
-   * A proposer of one attempt of the write {@code id}, to the log {@code history}. Derive no other
-   * from it.
+   * A proposer of one attempt of the write {@code id}, to the log {@code history}. Call this after
+   * {@link #when} and {@link #withReserve}, which would hide the write's ID from {@link #leaseId}.
    */
   public RequestProposer once(WriteId id, LongSupplier history) {
     return new RequestProposer(
@@ -144,8 +147,8 @@ public final class RequestProposer {
   }
 
   /**
-   * Proposes a compaction and waits until this member has applied it; with the physical option,
-   * also until this member has removed the old versions.
+   * Proposes a compaction and waits until this member has applied the compaction; with the physical
+   * option, also until this member has removed the old versions.
    */
   public CompletableFuture<Outcome> compact(Revision revision, CompactOptions options) {
     long begin = state.ticker().nanos();

@@ -1,6 +1,11 @@
 /**
- * Validates and proposes writes, and executes reads. Declares what replication has to implement,
- * such as proposing a command and waiting until a read is linearizable.
+ * Turns requests into proposals and local reads. {@link RequestProposer} validates a write and
+ * builds its command, {@link LocalReader} waits until a read may be served, and {@link
+ * ReadYourWrites} delays a remote leader's response. {@link Replication} declares what these
+ * classes need from Raft.
+ *
+ * <p>Invariant: once a caller has a response, every later read on the same member sees at least the
+ * revision of that response.
  */
 @NullMarked
 package io.replistore.core.internal.engine.request;

@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs background tasks on the caller's thread in a store without threads. A task runs immediately,
- * unless the thread is applying a command. It then runs after the thread has released the log, so a
- * long task does not block other threads' writes. It still completes before the call that caused it
- * returns.
+ * unless the thread is applying a command. The task then runs after the thread has released the
+ * log, so a long task does not block other threads' writes. The task still completes before the
+ * application's call returns.
  */
 final class AfterApply implements Executor {
   /** The thread that is applying a command. Written by that thread while it holds the log. */
@@ -26,7 +26,7 @@ final class AfterApply implements Executor {
   }
 
   /**
-   * The calling thread has applied the command. Returns the tasks that it has to run after
+   * The calling thread has applied the command. Returns the tasks that this thread has to run after
    * releasing the log.
    */
   List<Runnable> end() {

@@ -7,7 +7,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 /**
  * Collects tasks until a thread that holds no lock runs them. So a store without threads calls the
  * listeners of watchers on the thread that made the write. Tasks that are added by a running task
- * are run after it, not inside it.
+ * are run after that task has returned.
  */
 final class CallerRunsDispatcher implements Dispatcher {
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();

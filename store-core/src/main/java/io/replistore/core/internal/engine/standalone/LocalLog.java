@@ -54,7 +54,7 @@ final class LocalLog implements Proposer {
         });
   }
 
-  /** Applies a command, and leaves it to the caller to settle the dispatcher. */
+  /** Applies a command. The caller must settle the dispatcher afterwards. */
   CompletableFuture<Outcome> proposeQuietly(Command command, @Nullable RequestId id) {
     CompletableFuture<Outcome> outcome;
     List<Runnable> afterwards;

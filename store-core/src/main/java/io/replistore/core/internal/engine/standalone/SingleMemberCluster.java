@@ -182,7 +182,10 @@ final class SingleMemberCluster implements ClusterState {
     return poll;
   }
 
-  /** Notifies one listener of changes. Alarms also depend on the time, so it has to poll. */
+  /**
+   * Notifies one listener of changes. Alarms also depend on the time, so this subscription has to
+   * poll.
+   */
   private final class HealthPoll implements Subscription {
     private final HealthListener listener;
     private volatile boolean isClosed;

@@ -39,9 +39,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Proposes commands to the leader: to the local log, or by forwarding them.
  *
- * <p>A command is retried across leader changes until its outcome is known or it times out. Each
- * proposer has a random session ID and numbers its commands; the state machine uses this pair to
- * deduplicate retries.
+ * <p>A command is retried across leader changes until its outcome is known or its timeout has
+ * passed. Each proposer has a random session ID and numbers its commands; the state machine uses
+ * this pair to deduplicate retries.
  */
 public final class RaftProposer implements Proposer {
   private final LeaderTracker leadership;
@@ -109,7 +109,7 @@ public final class RaftProposer implements Proposer {
     admission = check;
   }
 
-  /** Waiting commands leave half of the places to those that remove the obstacle. */
+  /** Waiting commands leave half of the places to the commands that remove the obstacle. */
   Optional<WriteObstacle> obstacleTo(Command command) {
     return admission
         .apply(command)
