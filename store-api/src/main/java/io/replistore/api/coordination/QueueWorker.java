@@ -53,6 +53,9 @@ package io.replistore.api.coordination;
  *       a minute, if there is one.
  * </ul>
  *
+ * <p>So without that option, each waiting item uses up one delivery when all workers fail, and a
+ * hundred bad items delay the retry of a good one by minutes.
+ *
  * <p>After a failed retry, a thread takes the item with the fewest deliveries, within the same
  * priority, so that retries cannot take all threads.
  *

@@ -14,6 +14,14 @@ import java.util.Map;
  * Two workers without data register, and drain an outbox while the member that they use is killed.
  * Three processes run a {@link ClientExampleMember}, and two a {@link ClientExampleWorker}. This
  * process is a client too: it adds the items and verifies the result.
+ *
+ * <p>The example uses the ports 7450 to 7452 and 7460 to 7462. Run it from the root of the
+ * repository:
+ *
+ * <pre>{@code
+ * ./mvnw -q -pl store-examples/advanced -am compile exec:exec -Dexec.executable=java \
+ *   -Dexec.args="-cp %classpath io.replistore.examples.ClientExample $(mktemp -d)"
+ * }</pre>
  */
 public final class ClientExample {
   private static final String ENDPOINTS = "127.0.0.1:7460,127.0.0.1:7461,127.0.0.1:7462";

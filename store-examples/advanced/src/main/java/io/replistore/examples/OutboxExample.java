@@ -9,6 +9,13 @@ import java.util.List;
 /**
  * Three processes drain an outbox through a rolling restart and a {@code kill -9}. Each runs an
  * {@link OutboxInstance}. This process is a learner that adds the items and verifies the result.
+ *
+ * <p>The example uses the ports 7440 to 7443. Run it from the root of the repository:
+ *
+ * <pre>{@code
+ * ./mvnw -q -pl store-examples/advanced -am compile exec:exec -Dexec.executable=java \
+ *   -Dexec.args="-cp %classpath io.replistore.examples.OutboxExample $(mktemp -d)"
+ * }</pre>
  */
 public final class OutboxExample {
   private static final List<String> NAMES = List.of("a", "b", "c");

@@ -90,9 +90,8 @@ class GuideTest {
   }
 
   @Test
-  void dataModel_readsHistoryUntilCompacted() {
-    assertThat(CapturedOutput.ofMain(DataModelGuide::main))
-        .containsExactly("green", "2", "4", "2", "one", "4");
+  void dataModel_readsTheHistory() {
+    assertThat(CapturedOutput.ofMain(DataModelGuide::main)).containsExactly("green", "2", "4", "2");
   }
 
   @Test
@@ -179,12 +178,7 @@ class GuideTest {
             "session ended: CLOSED",
             "exporting file 0",
             "exporting file 1",
-            "exporting file 2",
-            "worker c is REGISTERED",
-            "worker c is REJOINING",
-            "worker c is REGISTERED",
-            "busy",
-            "worker c is CLOSED");
+            "exporting file 2");
   }
 
   @Test

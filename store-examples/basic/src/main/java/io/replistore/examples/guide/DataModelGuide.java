@@ -3,15 +3,14 @@ package io.replistore.examples.guide;
 import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
-import io.replistore.api.error.CompactedException;
 import io.replistore.api.kv.KeyValueStore;
 import io.replistore.core.InMemoryStore;
 
-/** The snippets of the data model and of compaction in docs/guide/key-value.md. */
+/** The snippets of the data model in docs/guide/key-value.md. */
 public final class DataModelGuide {
   private DataModelGuide() {}
 
-  /** Writes a short history, reads it, and compacts it. */
+  /** Writes a short history, and reads it. */
   public static void main(String[] args) {
     try (ReplicatedStore store = InMemoryStore.create()) {
       KeyValueStore kv = store.kv(); // an empty store is at revision 1
@@ -26,14 +25,6 @@ public final class DataModelGuide {
       System.out.println(old.createRevision()); // 2
       System.out.println(old.modRevision()); // 4
       System.out.println(old.version()); // 2
-
-      kv.compact(Revision.of(4));
-      System.out.println(kv.get("b", o -> o.atRevision(Revision.of(4))).utf8()); // one
-      try {
-        kv.get("a", o -> o.atRevision(Revision.of(3)));
-      } catch (CompactedException e) {
-        System.out.println(e.compactRevision()); // 4, the oldest readable revision
-      }
     }
   }
 }

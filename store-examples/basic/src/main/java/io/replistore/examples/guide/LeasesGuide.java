@@ -1,7 +1,6 @@
 package io.replistore.examples.guide;
 
 import io.replistore.api.ReplicatedStore;
-import io.replistore.api.coordination.EphemeralKey;
 import io.replistore.api.coordination.HeldLock;
 import io.replistore.api.coordination.Session;
 import io.replistore.api.kv.GetResult;
@@ -25,7 +24,6 @@ public final class LeasesGuide {
       renew(store, clock);
       session(store, clock);
       safetyMargin(store);
-      ephemeral(store);
     }
   }
 
@@ -82,15 +80,5 @@ public final class LeasesGuide {
         System.out.println("exporting file " + file); // each step must take less than the margin
       }
     }
-  }
-
-  private static void ephemeral(ReplicatedStore store) {
-    try (EphemeralKey node = store.coordination().ephemeralKey("/workers/c", "idle")) {
-      node.addListener(state -> System.out.println("worker c is " + state));
-      node.update("busy");
-
-      store.leases().revoke(store.kv().get("/workers/c").find().orElseThrow().lease());
-      System.out.println(store.kv().get("/workers/c").utf8()); // busy: the key has returned
-    } // deletes the key
   }
 }
