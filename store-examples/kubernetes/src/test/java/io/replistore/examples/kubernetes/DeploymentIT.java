@@ -62,7 +62,7 @@ class DeploymentIT {
         }
       } catch (Exception | AssertionError e) {
         System.out.println(kubernetes.logs());
-        throw e;
+        throw new AssertionError(e.getMessage() + "; readiness: " + kubernetes.readiness(), e);
       }
     }
   }

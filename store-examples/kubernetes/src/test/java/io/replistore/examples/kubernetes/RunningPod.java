@@ -18,9 +18,17 @@ record RunningPod(String name, String ip, int httpPort, Process process, Manifes
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(30);
   private static final HttpClient CLIENT = HttpClient.newHttpClient();
 
-  /** The result of the manifest's readiness probe. */
+  /** The status is 0 if there is no response, and the body is then the reason. */
+  record Response(int status, String body) {}
+
+  /** The response to the manifest's readiness probe. */
+  Response readiness() {
+    String path = manifest.container().text("readinessProbe", "httpGet", "path");
+    return query(HttpRequest.newBuilder(uri(path)).build());
+  }
+
   boolean isReady() {
-    return get(manifest.container().text("readinessProbe", "httpGet", "path")) == 200;
+    return readiness().status() == 200;
   }
 
   /** The result of the manifest's liveness probe. */
@@ -30,28 +38,29 @@ record RunningPod(String name, String ip, int httpPort, Process process, Manifes
 
   /** The status of a GET; 0 if there is no response. */
   int get(String path) {
-    return query(HttpRequest.newBuilder(uri(path)).build());
+    return query(HttpRequest.newBuilder(uri(path)).build()).status();
   }
 
   /** The status of a PUT; 0 if there is no response. */
   int put(String path) {
-    return query(HttpRequest.newBuilder(uri(path)).PUT(BodyPublishers.ofString(path)).build());
+    return query(HttpRequest.newBuilder(uri(path)).PUT(BodyPublishers.ofString(path)).build())
+        .status();
   }
 
   private URI uri(String path) {
     return URI.create("http://" + ip + ":" + httpPort + path);
   }
 
-  private static int query(HttpRequest request) {
+  private static Response query(HttpRequest request) {
     try {
-      HttpResponse<Void> response =
+      HttpResponse<String> response =
           CLIENT
-              .sendAsync(request, BodyHandlers.discarding())
+              .sendAsync(request, BodyHandlers.ofString())
               .orTimeout(RESPONSE_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
               .join();
-      return response.statusCode();
+      return new Response(response.statusCode(), response.body());
     } catch (CompletionException e) {
-      return UNREACHED;
+      return new Response(UNREACHED, String.valueOf(e.getCause()));
     }
   }
 

@@ -193,6 +193,11 @@ final class SmallKubernetes implements AutoCloseable {
     return root.resolve(name + ".log");
   }
 
+  /** The response of each pod to the readiness probe, for a failure message. */
+  List<String> readiness() {
+    return pods().stream().map(pod -> pod.name() + ": " + pod.readiness()).toList();
+  }
+
   /** The output of the pods, for a failure message. */
   String logs() throws IOException {
     try (Stream<Path> files = Files.list(root)) {
