@@ -216,7 +216,7 @@ public final class MemberChangeDriver {
             result == Result.DONE ? next.get() : CompletableFuture.completedFuture(Next.RETRY));
   }
 
-  /** Removes the old incarnation first. That costs nothing, because it can never vote again. */
+  /** Removes the old incarnation first. The leader has checked that no quorum needs its vote. */
   private CompletableFuture<Next> renew(Incarnation member, Content content, Settler settler) {
     Supplier<CompletableFuture<Next>> add = () -> addLearner(member, content, settler);
     Optional<Incarnation> voter = content.voter(member.id());

@@ -279,6 +279,9 @@ public final class MembershipLeader {
       return checkReady(promote.id(), responseTimeout)
           .thenCompose(ready -> checkQuorum(promote.id(), true, responseTimeout));
     }
+    if (change instanceof MemberChange.Renew && members.voters().contains(change.member())) {
+      return checkQuorumWithout(change.member(), responseTimeout);
+    }
     boolean needsAutopilot =
         switch (change.kind()) {
           case DEMOTE, FORGET, HOLD -> true;
@@ -332,13 +335,29 @@ public final class MembershipLeader {
     } else {
       after.remove(changed);
     }
-    int quorum = after.size() / 2 + 1;
+    return checkServing(after, after.size() / 2 + 1, responseTimeout);
+  }
+
+  /**
+   * Fails unless the other voters can commit without {@code lost}. Otherwise the readmission would
+   * stay in the log until the old directory of {@code lost} returns, and then remove the very vote
+   * that has restored the quorum.
+   */
+  private CompletableFuture<?> checkQuorumWithout(MemberId lost, Duration responseTimeout) {
+    Set<MemberId> others = new TreeSet<>(members.voters());
+    int quorum = others.size() / 2 + 1;
+    others.remove(lost);
+    return checkServing(others, quorum, responseTimeout);
+  }
+
+  private CompletableFuture<?> checkServing(
+      Set<MemberId> voters, int quorum, Duration responseTimeout) {
     return prober
-        .serving(List.copyOf(after), quorum, responseTimeout)
+        .serving(List.copyOf(voters), quorum, responseTimeout)
         .thenAccept(
             responding -> {
               if (responding.size() < quorum) {
-                Set<MemberId> silent = new HashSet<>(after);
+                Set<MemberId> silent = new HashSet<>(voters);
                 silent.removeAll(responding);
                 throw new QuorumAtRiskException(quorum, responding, silent);
               }

@@ -249,6 +249,30 @@ class MembershipLeaderTest {
     assertThat(port.proposals).isEmpty();
   }
 
+  /** The remaining voter would be a quorum, but only the old directory could commit the change. */
+  @Test
+  void renew_oneOfTwoVoters_isRejected() {
+    bootstrap("a", "b");
+
+    assertThat(leader.change(new MemberChange.Renew(B, 7)))
+        .failsWithin(Duration.ZERO)
+        .withThrowableThat()
+        .withCauseInstanceOf(QuorumAtRiskException.class);
+    assertThat(port.proposals).isEmpty();
+  }
+
+  @Test
+  void renew_oneOfThreeVoters_startsOnceTheThirdResponds() {
+    bootstrap("a", "b", "c");
+
+    CompletableFuture<MemberTable> renewed = leader.change(new MemberChange.Renew(B, 7));
+
+    assertThat(port.proposals).isEmpty();
+    respondAs(MemberId.of("c"), true);
+    assertThat(port.proposals).hasSize(1);
+    assertThat(renewed).isNotDone();
+  }
+
   /** The leader has admitted d at the address of the voter b. */
   private CompletableFuture<MemberTable> admitAtAddressOfB() {
     List<MemberEntry> founders =
