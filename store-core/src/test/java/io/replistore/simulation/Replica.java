@@ -139,6 +139,7 @@ final class Replica {
             this::authority,
             new SimulatedMember(self)),
         unused,
+        unused,
         () -> new LocalMetrics(state, () -> 0),
         Runnable::run,
         Runnable::run,

@@ -262,6 +262,7 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
         new StoreEngine.Dependencies(
             replication,
             writes,
+            writes,
             () -> assembly().metrics(),
             threads.callbacks(),
             threads.dispatch(),

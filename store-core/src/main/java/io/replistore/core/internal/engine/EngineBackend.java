@@ -18,7 +18,7 @@ import io.replistore.api.watch.Watcher;
 import io.replistore.core.internal.common.time.Ages;
 import io.replistore.core.internal.engine.request.LeaseAuthority;
 import io.replistore.core.internal.engine.request.LocalReader;
-import io.replistore.core.internal.engine.request.Proposer;
+import io.replistore.core.internal.engine.request.ReadBarrier;
 import io.replistore.core.internal.engine.request.Replication;
 import io.replistore.core.internal.engine.request.RequestProposer;
 import io.replistore.core.internal.engine.state.ClusterState;
@@ -45,6 +45,7 @@ final class EngineBackend implements Backend {
   private final Duration timeout;
   private final LocalReader reader;
   private final RequestProposer requests;
+  private final RequestProposer ownRequests;
   private final EngineLeases leases;
   private final EngineUsage usage;
   private final Supplier<LeaseAuthority> authority;
@@ -52,30 +53,48 @@ final class EngineBackend implements Backend {
   EngineBackend(
       LocalState state,
       LocalReader reader,
-      Replication replication,
-      Proposer writes,
+      StoreEngine.Dependencies dependencies,
       Duration timeout) {
+    Replication replication = dependencies.replication();
     this.state = state;
     this.cluster = replication.cluster();
     this.timeout = timeout;
     this.reader = reader;
     this.authority = replication.leases();
-    requests = new RequestProposer(state, writes, replication.barrier(), cluster::version, timeout);
+    ReadBarrier barrier = replication.barrier();
+    requests =
+        new RequestProposer(state, dependencies.writes(), barrier, cluster::version, timeout);
+    ownRequests =
+        new RequestProposer(state, dependencies.ownWrites(), barrier, cluster::version, timeout);
     leases = new EngineLeases(state, reader, requests, authority, timeout);
     usage = new EngineUsage(state);
   }
 
   @Override
-  public StoreCalls calls(Callbacks callbacks, boolean usesReserve) {
-    RequestProposer writes = usesReserve ? requests.withReserve() : requests;
-    // Separate leases have separate limits, so the application cannot starve the renewals of
-    // sessions.
-    EngineLeases grants =
-        usesReserve ? new EngineLeases(state, reader, writes, authority, timeout) : leases;
-    EngineKeyValueStore keys = new EngineKeyValueStore(reader, requests);
-    TxnCommitter txns = new TxnCommitter(reader, writes, timeout);
+  public StoreCalls calls(Callbacks callbacks) {
+    return calls(callbacks, requests, requests, leases);
+  }
+
+  @Override
+  public StoreCalls ownCalls(Callbacks callbacks, boolean usesReserve) {
+    if (!usesReserve) {
+      return calls(callbacks, ownRequests, ownRequests, leases.with(ownRequests));
+    }
+    RequestProposer reserved = ownRequests.withReserve();
+    // These leases have their own limits, so the application cannot starve a session's renewals.
+    return calls(
+        callbacks,
+        ownRequests,
+        reserved,
+        new EngineLeases(state, reader, reserved, authority, timeout));
+  }
+
+  private StoreCalls calls(
+      Callbacks callbacks, RequestProposer ofKeys, RequestProposer ofTxns, EngineLeases grants) {
+    EngineKeyValueStore keys = new EngineKeyValueStore(reader, ofKeys);
+    TxnCommitter txns = new TxnCommitter(reader, ofTxns, timeout);
     return new StoreCalls(
-        keys, txns::commit, grants, new Async(callbacks, keys, txns, grants, writes, null));
+        keys, txns::commit, grants, new Async(callbacks, keys, txns, grants, ofTxns, null));
   }
 
   @Override
@@ -127,7 +146,7 @@ final class EngineBackend implements Backend {
 
   @Override
   public LocalRenewals renewals() {
-    return LessorRenewals.of(state, authority);
+    return authority.get().localRenewals();
   }
 
   @Override

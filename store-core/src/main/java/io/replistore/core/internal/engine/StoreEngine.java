@@ -56,7 +56,8 @@ public final class StoreEngine implements ReplicatedStore {
   /**
    * The parts that are provided from outside.
    *
-   * @param writes the {@link WritePath} in front of the replication's log
+   * @param writes proposes the application's writes, through a {@link WritePath}
+   * @param ownWrites the same for the writes of recipes
    * @param metrics supplies this member's metrics
    * @param callbacks runs dependent actions of the futures that the application gets, which may
    *     block
@@ -67,6 +68,7 @@ public final class StoreEngine implements ReplicatedStore {
   public record Dependencies(
       Replication replication,
       Proposer writes,
+      Proposer ownWrites,
       Supplier<Metrics> metrics,
       Executor callbacks,
       Executor ownCallbacks,
@@ -107,7 +109,7 @@ public final class StoreEngine implements ReplicatedStore {
     BackupCreator backupCreator = new BackupCreator(state, reader, cluster, timeout);
     this.backups = new BackupJobs(state, backupCreator, cluster);
     this.maintenance = new EngineMaintenance(state, reader, backupCreator, backups);
-    this.backend = new EngineBackend(state, reader, replication, dependencies.writes(), timeout);
+    this.backend = new EngineBackend(state, reader, dependencies, timeout);
     this.frontend = openFrontend(settings, state.alarmSources().recipes());
     this.closing =
         new CloseOnce(

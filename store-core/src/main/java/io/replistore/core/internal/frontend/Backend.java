@@ -14,12 +14,15 @@ import java.time.Duration;
  * requests from its own state and its log, and a client sends them to a server. Thread-safe.
  */
 public interface Backend {
+  /** The application's requests, with futures whose dependent actions run on {@code callbacks}. */
+  StoreCalls calls(Callbacks callbacks);
+
   /**
-   * The requests, with futures whose dependent actions run on {@code callbacks}.
+   * The same for the library's own requests.
    *
    * @param usesReserve whether transactions and lease grants may exceed the quota by the reserve
    */
-  StoreCalls calls(Callbacks callbacks, boolean usesReserve);
+  StoreCalls ownCalls(Callbacks callbacks, boolean usesReserve);
 
   /** Opens a watcher for the application, whose listener may block. */
   Watcher watch(KeyRange range, WatchOptions options, WatchListener listener);

@@ -70,7 +70,7 @@ public final class Frontend {
     this.backend = backend;
     callbackThreads = dependencies.callbacks();
     Callbacks callbacks = Callbacks.ofApplication(callbackThreads);
-    calls = backend.calls(callbacks, /* usesReserve= */ false);
+    calls = backend.calls(callbacks);
     CompactionWarning warning = new CompactionWarning(dependencies.ticker());
     watches =
         new FrontendWatches(
@@ -82,10 +82,11 @@ public final class Frontend {
     Callbacks own = Callbacks.ofLibrary(dependencies.ownCallbacks());
     Watches ownWatches = new FrontendWatches(backend, backend::watchOwn, this::views);
     RecipeStore reserve =
-        new RootRecipeStore(owner, backend.calls(own, /* usesReserve= */ true), ownWatches, null);
+        new RootRecipeStore(
+            owner, backend.ownCalls(own, /* usesReserve= */ true), ownWatches, null);
     recipeStore =
         new RootRecipeStore(
-            owner, backend.calls(own, /* usesReserve= */ false), ownWatches, reserve);
+            owner, backend.ownCalls(own, /* usesReserve= */ false), ownWatches, reserve);
 
     views = new OpenViews(viewContext(settings, dependencies, callbacks));
     sessions =
@@ -154,7 +155,7 @@ public final class Frontend {
         backend.isRemote()
             ? Callbacks.ofApplication(task -> callbackThreads.execute(() -> chosen.execute(task)))
             : chosen;
-    return backend.calls(callbacks, /* usesReserve= */ false).async();
+    return backend.calls(callbacks).async();
   }
 
   public Watches watches() {

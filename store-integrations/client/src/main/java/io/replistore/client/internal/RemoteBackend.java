@@ -72,7 +72,12 @@ final class RemoteBackend implements Backend {
   }
 
   @Override
-  public StoreCalls calls(Callbacks callbacks, boolean usesReserve) {
+  public StoreCalls calls(Callbacks callbacks) {
+    return ownCalls(callbacks, /* usesReserve= */ false);
+  }
+
+  @Override
+  public StoreCalls ownCalls(Callbacks callbacks, boolean usesReserve) {
     RemoteKeyValues keys =
         new RemoteKeyValues(usesReserve ? keyRequests.withReserve() : keyRequests, waits, limits);
     RemoteLeases leases =

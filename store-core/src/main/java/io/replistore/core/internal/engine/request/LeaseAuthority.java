@@ -3,6 +3,7 @@ package io.replistore.core.internal.engine.request;
 import io.replistore.api.lease.Lease;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.api.lease.LeaseStatus;
+import io.replistore.core.internal.recipes.runtime.LocalRenewals;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
@@ -16,4 +17,9 @@ public interface LeaseAuthority {
 
   /** The status of the lease; fails with the exceptions of {@code Leases.timeToLive}. */
   CompletableFuture<LeaseStatus> timeToLive(LeaseId id, Duration timeout);
+
+  /** The deadlines, if the sessions of a store without threads can reach them without a request. */
+  default LocalRenewals localRenewals() {
+    return LocalRenewals.NONE;
+  }
 }

@@ -10,6 +10,7 @@ import io.replistore.api.lease.LeaseId;
 import io.replistore.api.lease.LeaseStatus;
 import io.replistore.core.internal.common.util.Futures;
 import io.replistore.core.internal.engine.state.LocalState;
+import io.replistore.core.internal.recipes.runtime.LocalRenewals;
 import io.replistore.core.internal.store.codec.LeaseCodec;
 import io.replistore.core.internal.store.lease.Lessor;
 import io.replistore.core.internal.store.mvcc.ReadView;
@@ -114,6 +115,13 @@ public record LessorAuthority(LocalState state, Lessor lessor, Supplier<Term> te
     }
     long now = Math.max(nanos, Objects.requireNonNull(StoredLeases.clock(view.snapshot())).nanos());
     return Math.max(0, 1 + Math.floorDiv(lease.deadlineNanos() - now - 1, 1_000_000L));
+  }
+
+  @Override
+  public LocalRenewals localRenewals() {
+    return state.threads().dispatcher().isInline()
+        ? new LessorRenewals(state, lessor.expectedRenewals())
+        : LocalRenewals.NONE;
   }
 
   private Header header(long revision) {

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * log, so a long task does not block other threads' writes. The task still completes before the
  * application's call returns.
  */
-final class AfterApply implements Executor {
+public final class AfterApply implements Executor {
   /** The thread that is applying a command. Written by that thread while it holds the log. */
   private volatile @Nullable Thread applying;
 
@@ -21,7 +21,7 @@ final class AfterApply implements Executor {
   private final List<Runnable> tasks = new ArrayList<>(1);
 
   /** The calling thread begins to apply. */
-  void begin() {
+  public void begin() {
     applying = Thread.currentThread();
   }
 
@@ -29,7 +29,7 @@ final class AfterApply implements Executor {
    * The calling thread has applied the command. Returns the tasks that this thread has to run after
    * releasing the log.
    */
-  List<Runnable> end() {
+  public List<Runnable> end() {
     applying = null;
     List<Runnable> taken = List.copyOf(tasks);
     tasks.clear();

@@ -9,7 +9,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  * listeners of watchers on the thread that made the write. Tasks that are added by a running task
  * are run after that task has returned.
  */
-final class CallerRunsDispatcher implements Dispatcher {
+public final class CallerRunsDispatcher implements Dispatcher {
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
   private final ThreadLocal<Boolean> draining = ThreadLocal.withInitial(() -> false);
 

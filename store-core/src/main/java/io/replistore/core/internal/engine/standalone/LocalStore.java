@@ -11,7 +11,6 @@ import io.replistore.core.internal.common.threads.StateThreads;
 import io.replistore.core.internal.common.threads.StoreThreads;
 import io.replistore.core.internal.common.util.Closer;
 import io.replistore.core.internal.common.util.ThreadFailures;
-import io.replistore.core.internal.common.util.Upkeep;
 import io.replistore.core.internal.common.value.Outcome;
 import io.replistore.core.internal.engine.LocalMetrics;
 import io.replistore.core.internal.engine.StoreEngine;
@@ -30,11 +29,9 @@ import io.replistore.core.internal.store.lease.Lessor;
 import io.replistore.core.internal.store.lease.LessorOptions;
 import io.replistore.core.internal.store.storage.OrderedStorage;
 import io.replistore.core.internal.store.storage.memory.InMemoryStorage;
-import io.replistore.core.time.ManualTicker;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.Timer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
@@ -171,6 +168,7 @@ public final class LocalStore {
         new StoreEngine.Dependencies(
             replication,
             writes,
+            writes,
             () -> metrics,
             callbacks,
             ownCallbacks,
@@ -197,68 +195,5 @@ public final class LocalStore {
   private void runAndSettle(Runnable task) {
     task.run();
     inline.settle();
-  }
-
-  /**
-   * A clock that settles the dispatcher after each task, so that listeners are called before a
-   * test's call of {@code advance} returns.
-   */
-  private record SettlingTicker(Ticker clock, Dispatcher dispatcher) implements Ticker {
-
-    @Override
-    public long nanos() {
-      return clock.nanos();
-    }
-
-    @Override
-    public long epochMillis() {
-      return clock.epochMillis();
-    }
-
-    @Override
-    public Timer schedule(Duration delay, Runnable task) {
-      // Another ticker may pass its tasks on to a manual one, but can have a wall clock that jumps.
-      return clock.schedule(
-          delay,
-          clock instanceof ManualTicker && task instanceof Upkeep upkeep
-              ? new SettlingUpkeep(upkeep, this)
-              : () -> run(task));
-    }
-
-    void run(Runnable task) {
-      try {
-        task.run();
-      } finally {
-        dispatcher.settle();
-      }
-    }
-  }
-
-  private record SettlingUpkeep(Upkeep task, SettlingTicker ticker) implements Upkeep {
-
-    @Override
-    public void run() {
-      ticker.run(task);
-    }
-
-    @Override
-    public long intervalNanos() {
-      return task.intervalNanos();
-    }
-
-    @Override
-    public long idleUntilNanos() {
-      return task.idleUntilNanos();
-    }
-
-    @Override
-    public long latestRunNanos() {
-      return task.latestRunNanos();
-    }
-
-    @Override
-    public void onOmitted(long lastNanos) {
-      task.onOmitted(lastNanos);
-    }
   }
 }

@@ -1,23 +1,14 @@
-package io.replistore.core.internal.engine;
+package io.replistore.core.internal.engine.request;
 
 import io.replistore.api.cluster.Subscription;
 import io.replistore.api.lease.LeaseId;
-import io.replistore.core.internal.engine.request.LeaseAuthority;
-import io.replistore.core.internal.engine.request.LessorAuthority;
 import io.replistore.core.internal.engine.state.LocalState;
 import io.replistore.core.internal.recipes.runtime.LocalRenewals;
 import io.replistore.core.internal.store.lease.Lessor;
 import java.time.Duration;
-import java.util.function.Supplier;
 
 /** Gives the sessions of a store without threads access to its {@link Lessor}. */
 record LessorRenewals(LocalState state, Lessor.ExpectedRenewals renewals) implements LocalRenewals {
-
-  static LocalRenewals of(LocalState state, Supplier<LeaseAuthority> authority) {
-    return state.threads().dispatcher().isInline() && authority.get() instanceof LessorAuthority own
-        ? new LessorRenewals(state, own.lessor().expectedRenewals())
-        : NONE;
-  }
 
   @Override
   public Subscription announce(LeaseId id, Duration interval) {
