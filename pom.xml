@@ -693,6 +693,7 @@
                 <include>io.replistore.api.view</include>
                 <include>io.replistore.api.watch</include>
                 <include>io.replistore.core</include>
+                <include>io.replistore.core.testing</include>
                 <include>io.replistore.core.time.ManualTicker</include>
                 <include>io.replistore.core.time.Ticker</include>
                 <include>io.replistore.raft</include>

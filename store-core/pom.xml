@@ -127,6 +127,7 @@
           <!-- The public API. -->
           <sourceFileIncludes>
             <include>io/replistore/core/*.java</include>
+            <include>io/replistore/core/testing/*.java</include>
             <include>io/replistore/core/time/*.java</include>
           </sourceFileIncludes>
         </configuration>

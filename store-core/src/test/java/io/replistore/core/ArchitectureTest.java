@@ -80,6 +80,10 @@ class ArchitectureTest {
                 resideInAnyPackage("io.replistore.api..", INTERNAL))
             .layer("api")
             .definedBy(CORE)
+            .layer("testing")
+            .definedBy(CORE + ".testing")
+            .whereLayer("testing")
+            .mayNotBeAccessedByAnyLayer()
             .layer("engine")
             .definedBy(ENGINE + "..")
             .layer("frontend")
@@ -103,6 +107,7 @@ class ArchitectureTest {
         Violation.dependency(STORE + ".mvcc", ENGINE),
         Violation.dependency(STORE + ".lease", RECIPES + ".session"),
         Violation.dependency(ENGINE, CORE),
+        Violation.dependency(CORE, CORE + ".testing"),
         Violation.member(INTERNAL + Architecture.NEW_PACKAGE, ""));
   }
 

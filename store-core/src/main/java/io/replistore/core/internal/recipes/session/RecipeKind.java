@@ -65,6 +65,12 @@ public enum RecipeKind {
     return Arrays.stream(values()).anyMatch(kind -> kind.isHeld && text.contains(kind.prefix));
   }
 
+  /** Whether {@code key} is in the directory of a recipe, in any namespace. */
+  public static boolean isOfAnyRecipe(Bytes key) {
+    String text = new String(UnsafeBytes.array(key), ISO_8859_1);
+    return Arrays.stream(values()).anyMatch(kind -> text.contains(kind.prefix));
+  }
+
   /**
    * The keys of the recipe with that name.
    *

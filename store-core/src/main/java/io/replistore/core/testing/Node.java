@@ -1,0 +1,234 @@
+package io.replistore.core.testing;
+
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.cluster.MemberId;
+import io.replistore.api.cluster.Role;
+import io.replistore.api.error.StoreException;
+import io.replistore.api.maintenance.AutoCompaction;
+import io.replistore.core.internal.common.memory.MemoryBudget;
+import io.replistore.core.internal.common.util.Closer;
+import io.replistore.core.internal.common.util.ThreadFailures;
+import io.replistore.core.internal.common.value.Outcome;
+import io.replistore.core.internal.engine.LocalMetrics;
+import io.replistore.core.internal.engine.StoreEngine;
+import io.replistore.core.internal.engine.WritePath;
+import io.replistore.core.internal.engine.request.Proposal;
+import io.replistore.core.internal.engine.request.Replication;
+import io.replistore.core.internal.engine.state.LocalState;
+import io.replistore.core.internal.engine.state.StandaloneHost;
+import io.replistore.core.internal.frontend.StoreSettings;
+import io.replistore.core.internal.store.apply.LeaseListener;
+import io.replistore.core.internal.store.apply.LogEntry;
+import io.replistore.core.internal.store.storage.memory.InMemoryStorage;
+import io.replistore.core.time.Ticker;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One run of a member's process: the real state, write path and engine, on a {@link SharedLog}
+ * instead of Raft.
+ */
+final class Node {
+  private static final long CACHE_BYTES_MAX = 16L << 20;
+
+  /** A follower that has missed more entries gets a snapshot, as it would from a truncated log. */
+  private static final int MISSED_MAX = 100_000;
+
+  private final Environment environment;
+  private final SharedLog log;
+  private final ThreadFailures failures = new ThreadFailures();
+  private final Closer closer = new Closer();
+  private final SnapshotStorage storage;
+  private final LocalState state;
+  private final NodeCluster cluster;
+  private final NodeLeases leases;
+
+  // These change only under the lock of the log.
+  private final List<LogEntry> missed = new ArrayList<>();
+  private boolean needsSnapshot;
+  private volatile Optional<String> disconnection = Optional.empty();
+  private volatile boolean isUp = true;
+  private volatile @Nullable StoreEngine engine;
+
+  /** What all nodes of one store share. */
+  record Environment(
+      SharedLog log,
+      StoreSettings settings,
+      AutoCompaction compaction,
+      Ticker ticker,
+      CallerThreads threads) {}
+
+  Node(MemberId id, InMemoryStorage data, LeaseListener leaseListener, Environment environment) {
+    this.environment = environment;
+    log = environment.log();
+    storage = new SnapshotStorage(data, log::leaderData);
+    MemoryBudget memory = environment.settings().memory();
+    try (ThreadFailures.Scope unused = failures.enter()) {
+      state =
+          new LocalState(
+              id,
+              environment.settings().limits(),
+              storage,
+              memory.withCacheBytes(Math.min(memory.cacheBytes(), CACHE_BYTES_MAX)),
+              environment.ticker(),
+              environment.threads().ofState(),
+              leaseListener,
+              new StandaloneHost());
+    }
+    cluster = new NodeCluster(this, log, environment.threads()::call);
+    leases = new NodeLeases(this, log);
+  }
+
+  /**
+   * Opens the store. A separate step, because the engine needs the leader's lessor, which needs the
+   * leader's state.
+   */
+  void start() {
+    StoreSettings settings = environment.settings();
+    CallerThreads threads = environment.threads();
+    Replication replication =
+        new Replication(
+            proposal -> log.propose(this, proposal), timeout -> barrier(), () -> leases, cluster);
+    try (ThreadFailures.Scope unused = failures.enter()) {
+      WritePath writes =
+          new WritePath(
+              state,
+              replication,
+              environment.compaction(),
+              MemoryBudget.inMemoryBytes(),
+              () -> cluster.role() == Role.LEADER,
+              settings.requestTimeout());
+      // Runs in reverse order.
+      closer.add(threads::settle);
+      closer.add(state::close);
+      closer.add(this::stop);
+      closer.add(writes::close);
+      closer.add(failures::close);
+      StoreEngine.Metrics metrics = new LocalMetrics(state, () -> 0);
+      StoreEngine opened =
+          new StoreEngine(
+              state,
+              settings,
+              new StoreEngine.Dependencies(
+                  replication,
+                  proposal -> RemoteResponse.of(withFaults(proposal, writes)),
+                  proposal -> RemoteResponse.of(writes.propose(proposal)),
+                  () -> metrics,
+                  threads::call,
+                  threads::call,
+                  closer::run,
+                  () -> false));
+      opened.onOpened();
+      engine = opened;
+      failures.stopBy(error -> state.onStopped());
+    }
+  }
+
+  private CompletableFuture<Outcome> withFaults(Proposal proposal, WritePath writes) {
+    return log.isReachedBy(this)
+        ? log.faults().propose(proposal, writes)
+        : writes.propose(proposal);
+  }
+
+  /** A follower that reaches the leader has applied every committed entry. */
+  private CompletableFuture<Void> barrier() {
+    return atLeader(() -> CompletableFuture.completedFuture(null));
+  }
+
+  /** Sends {@code request} to the leader, or fails as a member does without one. */
+  <T> CompletableFuture<T> atLeader(Supplier<CompletableFuture<T>> request) {
+    StoreException rejection = log.rejectionOf(this);
+    return RemoteResponse.of(
+        rejection == null ? request.get() : CompletableFuture.failedFuture(rejection));
+  }
+
+  Outcome apply(LogEntry entry) {
+    return state.machine().apply(List.of(entry)).get(0);
+  }
+
+  /** Keeps an entry that was committed while this node was disconnected. */
+  void miss(LogEntry entry) {
+    if (missed.size() == MISSED_MAX) {
+      needSnapshot();
+    } else if (!needsSnapshot) {
+      missed.add(entry);
+    }
+  }
+
+  void needSnapshot() {
+    needsSnapshot = true;
+    missed.clear();
+  }
+
+  void catchUp() {
+    if (needsSnapshot) {
+      needsSnapshot = false;
+      state.machine().loadSnapshot(Path.of("leader"));
+    }
+    missed.forEach(this::apply);
+    missed.clear();
+  }
+
+  void disconnect(String reason) {
+    disconnection = Optional.of(reason);
+  }
+
+  void reconnect() {
+    disconnection = Optional.empty();
+  }
+
+  /** Why this node is disconnected; empty if it is connected. */
+  Optional<String> disconnection() {
+    return disconnection;
+  }
+
+  void onClusterChanged() {
+    cluster.onChanged();
+  }
+
+  void onNewLeader() {
+    leases.announceAgain();
+  }
+
+  /** Stops first, so that closing releases nothing in the cluster. */
+  void crash() {
+    stop();
+    store().close();
+  }
+
+  private void stop() {
+    log.onStopping(
+        () -> {
+          isUp = false;
+          state.host().onClosed();
+          missed.clear();
+        });
+  }
+
+  boolean isUp() {
+    return isUp;
+  }
+
+  ReplicatedStore store() {
+    return Objects.requireNonNull(engine, "not started");
+  }
+
+  LocalState state() {
+    return state;
+  }
+
+  NodeCluster cluster() {
+    return cluster;
+  }
+
+  /** A copy of the data, also after the process has ended. */
+  InMemoryStorage lastData() {
+    return storage.copy();
+  }
+}
