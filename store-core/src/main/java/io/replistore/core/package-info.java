@@ -1,8 +1,10 @@
 /**
- * The in-memory store for unit tests: {@link io.replistore.core.InMemoryStore}.
+ * The in-memory store for unit tests, {@link io.replistore.core.InMemoryStore}, and the types that
+ * read backups, such as {@link io.replistore.core.Backup} and {@link
+ * io.replistore.core.BackupArchive}.
  *
- * <p>The subpackages contain the engine and what is built on it. They are not for applications.
- * {@code ArchitectureTest} enforces the dependencies between them.
+ * <p>The subpackages {@code time} and {@code testing} are public too. Nothing under {@code
+ * internal} is API.
  */
 @NullMarked
 package io.replistore.core;

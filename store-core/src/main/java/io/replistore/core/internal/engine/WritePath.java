@@ -15,15 +15,19 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
 /**
- * The steps between a validated command and the log. Each step wraps the next one on the caller's
- * thread, and adds neither a queue nor a thread. A write passes them in this order:
+ * The steps between a validated command and the log, on the member that received the call. Each
+ * step wraps the next one, and adds no thread: a write starts on the caller's thread, and continues
+ * on the thread that ends a wait. A write passes the steps in this order:
  *
  * <ol>
  *   <li>{@link KeyTtls} applies the limits to the TTLs of puts.
  *   <li>{@link OverdueTouches} keeps a touch from reviving a key whose expiry is overdue.
- *   <li>{@link QuotaManager} compacts and retries if the history has filled the quota.
+ *   <li>{@code QuotaCompactor} compacts and retries if the history has filled the quota. {@link
+ *       QuotaManager} adds this step only for the near-quota rule.
  *   <li>The {@linkplain Replication#log log} commits and applies the command.
  * </ol>
+ *
+ * <p>The store's own commands, for the lessor, membership and compactions, bypass these steps.
  */
 public final class WritePath implements Proposer, AutoCloseable {
   private final QuotaManager quota;

@@ -151,7 +151,10 @@ public final class RequestServices implements Proposer, ReadBarrier, LeaseAuthor
     return commit;
   }
 
-  /** For a waiting follower whose release reads no commit index in responses. */
+  /**
+   * Announces the commit index, for a waiting follower that runs an older version, which does not
+   * read the commit index in responses.
+   */
   public void announceCommit() {
     announcer.announce(lastApplied());
   }

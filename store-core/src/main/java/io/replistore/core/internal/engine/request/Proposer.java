@@ -12,7 +12,8 @@ public interface Proposer {
   /**
    * Proposes a command from any member; does not block.
    *
-   * @return the outcome once this member has applied the command. Fails with {@link
+   * @return the outcome once the command has been applied. A follower waits until it has reached
+   *     the revision of a successful outcome, but returns a rejection at once. Fails with {@link
    *     io.replistore.api.error.UnavailableException} if the command will certainly never be
    *     applied, with {@link io.replistore.api.error.IndeterminateException} if the outcome is not
    *     known at the timeout, and with {@link io.replistore.api.error.StoreClosedException} if the

@@ -86,7 +86,7 @@ public final class RequestProposer {
   public RequestProposer withReserve() {
     Proposer keepingAlarm =
         proposal -> {
-          // Latches the alarm before this write clears it in the state machine.
+          // Latches the NO_SPACE alarm before this write clears it in the state machine.
           state.isFull();
           return proposer.propose(proposal);
         };
@@ -106,8 +106,10 @@ public final class RequestProposer {
   }
 
   /**
-   * A proposer of one attempt of the write {@code id}, to the log {@code history}. Call this after
-   * {@link #when} and {@link #withReserve}, which would hide the write's ID from {@link #leaseId}.
+   * A proposer of one attempt of the write {@code id}. Call this after {@link #when} and {@link
+   * #withReserve}, which would hide the write's ID from {@link #leaseId}.
+   *
+   * @param history identifies this member's log; an ID that was issued for another log is rejected
    */
   public RequestProposer once(WriteId id, LongSupplier history) {
     return new RequestProposer(

@@ -9,7 +9,7 @@
  *   <li>{@link RevisionGate} makes a read wait until this member has reached a revision.
  * </ul>
  *
- * <p><b>Invariant.</b> Nothing here knows how commands are replicated. A client never reads the
+ * <p><b>Invariant.</b> Nothing here knows how commands are replicated. A caller never reads the
  * partial data that a member passes through during a repair.
  */
 @NullMarked

@@ -4,8 +4,8 @@
  * <ul>
  *   <li>{@link MvccStateMachine} applies a batch of entries, and commits their changes.
  *   <li>{@code Deduplicator} lets only the first copy of a retried command through.
- *   <li>{@code CommandApplier} executes one command, and passes puts, deletes and transactions to
- *       {@code RequestApplier}.
+ *   <li>{@code CommandApplier} executes one command. It passes puts, deletes and transactions to
+ *       {@code RequestApplier}, and the commands for leases to {@code LeaseApplier}.
  * </ul>
  *
  * <p><b>Invariant.</b> The next state is a function of the state and the log entry: no clock, no

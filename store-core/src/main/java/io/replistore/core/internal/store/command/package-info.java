@@ -3,7 +3,7 @@
  *
  * <ul>
  *   <li>{@link Command} is a write as a value, with one record for each kind.
- *   <li>{@link Command.Put} and {@link Command.Txn} are the usual writes of a client.
+ *   <li>{@link Command.Put} and {@link Command.Txn} are the usual writes of a caller.
  *   <li>{@link RequestId} identifies a command across retries.
  * </ul>
  *

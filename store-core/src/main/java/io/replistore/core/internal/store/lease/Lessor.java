@@ -118,7 +118,12 @@ public final class Lessor implements AutoCloseable {
     return replicatedClock;
   }
 
-  /** An entry with the time {@code entryNanos} was applied, and left a lease {@code millis}. */
+  /**
+   * An applied grant, renewal or checkpoint has scheduled {@code lease} to expire in {@code
+   * millis}.
+   *
+   * @param entryNanos the replicated time in the command's log entry, if the entry has one
+   */
   public void onDeadline(GrantedLease lease, long millis, OptionalLong entryNanos) {
     replicatedClock.onDeadline(lease, millis, entryNanos);
     if (!isInCharge()) {

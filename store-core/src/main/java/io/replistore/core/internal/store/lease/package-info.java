@@ -11,8 +11,9 @@
  *       the ticks that expire the due leases.
  * </ul>
  *
- * <p>A renewal can turn a scheduled lease into a tracked one, and a checkpoint does the reverse.
- * {@link Lessor} is the entry point for both kinds.
+ * <p>A grant creates a scheduled lease, unless the lease is a session's or the replicated clock has
+ * not been started. A renewal can turn a scheduled lease into a tracked one, and a checkpoint does
+ * the reverse. {@link Lessor} is the entry point for both kinds.
  *
  * <p>Invariant: a lease may expire late, but never early, even across a failover. This package
  * never changes the store: a lease ends when a command sent to {@link LeaseProposals} is applied.

@@ -27,7 +27,7 @@ import java.util.function.Supplier;
  * read, because another member may already be tracking the lease deadlines.
  *
  * <p>A renewal must not be delayed by the leader's apply backlog. So a renewal waits at most {@link
- * #TIMEOUT} for the backlog, and is then served from the clock of a leader that a quorum has
+ * #TIMEOUT} for the backlog, and is then served by the lessor of a leader that a quorum has
  * confirmed. A revocation or expiry requested in the meantime is then reported to the next renewal.
  */
 public final class LeaseLeader implements LeaseAuthority {
@@ -38,7 +38,7 @@ public final class LeaseLeader implements LeaseAuthority {
       new Outcome.Rejected(new UnavailableException("the renewal is waiting for a commit"));
 
   private final LeaderTracker leadership;
-  private final LeaseAuthority clock;
+  private final LeaseAuthority lessor;
   private final RaftReadBarrier barrier;
   private final RaftReadBarrier confirmations;
   private final LeaderRequests requests;
@@ -48,7 +48,7 @@ public final class LeaseLeader implements LeaseAuthority {
   /**
    * Creates the service.
    *
-   * @param clock serves requests while this member is the leader
+   * @param lessor serves requests while this member is the leader
    * @param barrier waits until committed entries are applied
    * @param confirmations only confirms the leader
    * @param reader reads a lease's keys, which may be too many for the network thread on which a
@@ -56,13 +56,13 @@ public final class LeaseLeader implements LeaseAuthority {
    */
   public LeaseLeader(
       LeaderTracker leadership,
-      LeaseAuthority clock,
+      LeaseAuthority lessor,
       RaftReadBarrier barrier,
       RaftReadBarrier confirmations,
       LeaderRequests requests,
       Executor reader) {
     this.leadership = leadership;
-    this.clock = clock;
+    this.lessor = lessor;
     this.barrier = barrier;
     this.confirmations = confirmations;
     this.requests = requests;
@@ -104,7 +104,7 @@ public final class LeaseLeader implements LeaseAuthority {
         ? barrier
             .await(timeout)
             .thenComposeAsync(
-                ready -> ifLeading(before, () -> clock.timeToLive(id, timeout)), reader)
+                ready -> ifLeading(before, () -> lessor.timeToLive(id, timeout)), reader)
         : CompletableFuture.failedFuture(new NotLeaderSignal());
   }
 
@@ -160,7 +160,7 @@ public final class LeaseLeader implements LeaseAuthority {
 
   private CompletableFuture<Outcome> renew(
       LeaseId id, Duration timeout, LeaderTracker.View before, boolean isCaughtUp) {
-    CompletableFuture<Outcome> renewal = ifLeading(before, () -> clock.keepAlive(id, timeout));
+    CompletableFuture<Outcome> renewal = ifLeading(before, () -> lessor.keepAlive(id, timeout));
     if (isCaughtUp) {
       return renewal;
     }

@@ -104,12 +104,16 @@ public final class RaftProposer implements Proposer {
     leadership.addListener(this::onLeadership);
   }
 
-  /** Checks each command of this member first. */
+  /** Sets the check that each command of a local caller must pass before it is proposed. */
   public void admitBy(Function<Command, Optional<WriteObstacle>> check) {
     admission = check;
   }
 
-  /** Waiting commands leave half of the places to the commands that remove the obstacle. */
+  /**
+   * Why {@code command} cannot be proposed now. A command waits for a temporary obstacle only while
+   * at most half of {@code pendingRequestsMax} is in use, which leaves the other half for the
+   * commands that remove the obstacle.
+   */
   Optional<WriteObstacle> obstacleTo(Command command) {
     return admission
         .apply(command)
@@ -171,8 +175,8 @@ public final class RaftProposer implements Proposer {
 
   /**
    * Proposes once, and only as the leader of {@code term}; the command cannot enter a log in a
-   * later term. Only for the member's internal proposals, such as those of the lease clock, which
-   * are few and are never rejected because of application load.
+   * later term. Only for the member's internal proposals, such as those of the lessor, which are
+   * few and are never rejected because of application load.
    *
    * @return fails with {@code NotLeaderSignal} if this member is not the leader in that term, and
    *     with {@link IndeterminateException} if the outcome is unknown

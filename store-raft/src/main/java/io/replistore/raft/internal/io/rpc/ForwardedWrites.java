@@ -96,7 +96,7 @@ public record ForwardedWrites(
       throw new UnavailableException("membership changes cannot be forwarded as commands");
     }
     if (proposed.requestId() == null) {
-      throw new UnavailableException("a forwarded command must have an origin");
+      throw new UnavailableException("a forwarded command must have a request ID");
     }
     return proposed.command();
   }

@@ -1,4 +1,4 @@
-/** Reads and writes the backup format, specified in {@code docs/reference/backup-format.md}. */
+/** Reads and writes the backup format, specified in {@code docs/internals/backup-format.md}. */
 @NullMarked
 package io.replistore.core.internal.store.backup.format;
 
