@@ -1,8 +1,5 @@
 package io.replistore.core.internal.engine;
 
-import io.replistore.api.AsyncStore;
-import io.replistore.api.Bytes;
-import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.cluster.Cluster;
 import io.replistore.api.cluster.Monitoring;
@@ -10,14 +7,9 @@ import io.replistore.api.cluster.PeerTraffic;
 import io.replistore.api.cluster.Role;
 import io.replistore.api.cluster.StoreMetrics;
 import io.replistore.api.cluster.StoreStatus;
-import io.replistore.api.coordination.Coordination;
 import io.replistore.api.error.StoreClosedException;
-import io.replistore.api.kv.KeyValueStore;
-import io.replistore.api.kv.Txn;
 import io.replistore.api.lease.LeaseId;
-import io.replistore.api.lease.Leases;
 import io.replistore.api.maintenance.Maintenance;
-import io.replistore.api.watch.Watches;
 import io.replistore.core.internal.common.threads.CloseOnce;
 import io.replistore.core.internal.common.util.Closer;
 import io.replistore.core.internal.engine.backup.BackupCreator;
@@ -29,6 +21,7 @@ import io.replistore.core.internal.engine.state.ClusterState;
 import io.replistore.core.internal.engine.state.LocalState;
 import io.replistore.core.internal.frontend.Backend;
 import io.replistore.core.internal.frontend.Frontend;
+import io.replistore.core.internal.frontend.FrontendStore;
 import io.replistore.core.internal.frontend.RecipeHealth;
 import io.replistore.core.internal.frontend.StoreSettings;
 import io.replistore.core.internal.recipes.session.SessionRegistry;
@@ -43,7 +36,7 @@ import java.util.function.Supplier;
  * A member's store as the application uses it. Keys, watches, leases and recipes come from a {@link
  * Frontend} on an {@link EngineBackend}; the engine adds status, metrics and maintenance.
  */
-public final class StoreEngine implements ReplicatedStore {
+public final class StoreEngine extends FrontendStore {
   private final LocalState state;
   private final Dependencies dependencies;
   private final ClusterState cluster;
@@ -110,17 +103,22 @@ public final class StoreEngine implements ReplicatedStore {
     this.backups = new BackupJobs(state, backupCreator, cluster);
     this.maintenance = new EngineMaintenance(state, reader, backupCreator, backups);
     this.backend = new EngineBackend(state, reader, dependencies, timeout);
-    this.frontend = openFrontend(settings, state.alarmSources().recipes());
+    this.frontend = openFrontend(this, settings, state.alarmSources().recipes());
     this.closing =
         new CloseOnce(
             this::end,
             () -> state.hub().isInsideListener() || dependencies.isWaitedFor().getAsBoolean());
   }
 
-  /** Opens a frontend with sessions and views of its own, which the caller must close. */
-  Frontend openFrontend(StoreSettings settings, RecipeHealth health) {
+  /**
+   * Opens a frontend with sessions and views of its own, which the caller must close.
+   *
+   * @param owner the store that exposes the new frontend. Scopes, STM and configuration views send
+   *     their calls through the owner
+   */
+  Frontend openFrontend(FrontendStore owner, StoreSettings settings, RecipeHealth health) {
     return new Frontend(
-        this,
+        owner,
         backend,
         settings,
         new Frontend.Dependencies(
@@ -133,29 +131,14 @@ public final class StoreEngine implements ReplicatedStore {
             health));
   }
 
+  @Override
+  protected Frontend frontend() {
+    return frontend;
+  }
+
   /** See {@link SessionRegistry#revokeOrphan}. */
   public void revokeOrphanedSession(LeaseId lease, Duration safetyMargin) {
     frontend.sessions().revokeOrphan(lease, safetyMargin);
-  }
-
-  @Override
-  public KeyValueStore kv() {
-    return frontend.calls().kv();
-  }
-
-  @Override
-  public Txn txn() {
-    return frontend.calls().txn();
-  }
-
-  @Override
-  public Watches watch() {
-    return frontend.watches();
-  }
-
-  @Override
-  public Leases leases() {
-    return frontend.calls().leases();
   }
 
   @Override
@@ -166,21 +149,6 @@ public final class StoreEngine implements ReplicatedStore {
   @Override
   public Maintenance maintenance() {
     return maintenance;
-  }
-
-  @Override
-  public Coordination coordination() {
-    return frontend.coordination();
-  }
-
-  @Override
-  public AsyncStore async() {
-    return frontend.calls().async();
-  }
-
-  @Override
-  public AsyncStore async(Executor executor) {
-    return frontend.async(executor);
   }
 
   @Override
@@ -220,16 +188,6 @@ public final class StoreEngine implements ReplicatedStore {
   @Override
   public Monitoring monitoring() {
     return new EngineMonitoring(state, backups, cluster, dependencies.metrics());
-  }
-
-  @Override
-  public ReplicatedStore namespace(Bytes prefix) {
-    return frontend.namespace(prefix);
-  }
-
-  @Override
-  public ReplicatedStore readOnly() {
-    return frontend.readOnly();
   }
 
   /** Called when a member has caught up, before its application receives this store. */

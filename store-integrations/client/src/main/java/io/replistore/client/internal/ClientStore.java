@@ -1,25 +1,17 @@
 package io.replistore.client.internal;
 
-import io.replistore.api.AsyncStore;
-import io.replistore.api.Bytes;
-import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.Cluster;
 import io.replistore.api.cluster.Monitoring;
 import io.replistore.api.cluster.StoreMetrics;
 import io.replistore.api.cluster.StoreStatus;
-import io.replistore.api.coordination.Coordination;
-import io.replistore.api.kv.KeyValueStore;
-import io.replistore.api.kv.Txn;
-import io.replistore.api.lease.Leases;
 import io.replistore.api.maintenance.Maintenance;
-import io.replistore.api.watch.Watches;
 import io.replistore.core.internal.frontend.Backend;
 import io.replistore.core.internal.frontend.Frontend;
+import io.replistore.core.internal.frontend.FrontendStore;
 import io.replistore.core.internal.frontend.StoreSettings;
-import java.util.concurrent.Executor;
 
 /** A client as the application uses it. */
-final class ClientStore implements ReplicatedStore {
+final class ClientStore extends FrontendStore {
   private final Client client;
   private final Frontend frontend;
 
@@ -29,28 +21,9 @@ final class ClientStore implements ReplicatedStore {
     this.frontend = new Frontend(this, backend, settings, dependencies);
   }
 
-  Frontend frontend() {
+  @Override
+  protected Frontend frontend() {
     return frontend;
-  }
-
-  @Override
-  public KeyValueStore kv() {
-    return frontend.calls().kv();
-  }
-
-  @Override
-  public Txn txn() {
-    return frontend.calls().txn();
-  }
-
-  @Override
-  public Watches watch() {
-    return frontend.watches();
-  }
-
-  @Override
-  public Leases leases() {
-    return frontend.calls().leases();
   }
 
   @Override
@@ -61,21 +34,6 @@ final class ClientStore implements ReplicatedStore {
   @Override
   public Maintenance maintenance() {
     return RemoteCluster.RESTRICTION.noMaintenance();
-  }
-
-  @Override
-  public Coordination coordination() {
-    return frontend.coordination();
-  }
-
-  @Override
-  public AsyncStore async() {
-    return frontend.calls().async();
-  }
-
-  @Override
-  public AsyncStore async(Executor executor) {
-    return frontend.async(executor);
   }
 
   @Override
@@ -91,16 +49,6 @@ final class ClientStore implements ReplicatedStore {
   @Override
   public Monitoring monitoring() {
     return client.monitoring();
-  }
-
-  @Override
-  public ReplicatedStore namespace(Bytes prefix) {
-    return frontend.namespace(prefix);
-  }
-
-  @Override
-  public ReplicatedStore readOnly() {
-    return frontend.readOnly();
   }
 
   @Override
