@@ -99,7 +99,6 @@ final class EngineBackend implements Backend {
 
   @Override
   public Watcher watch(KeyRange range, WatchOptions options, WatchListener listener) {
-    checkNotStopped();
     return settled(state.hub().register(range, options, listener));
   }
 

@@ -34,6 +34,7 @@ final class FrontendWatches implements Watches {
   @Override
   public Watcher watch(
       KeyRange range, UnaryOperator<WatchOptions> options, WatchListener listener) {
+    backend.checkNotStopped();
     return opener.open(range, options.apply(WatchOptions.DEFAULT), listener);
   }
 

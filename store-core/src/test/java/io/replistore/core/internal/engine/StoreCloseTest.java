@@ -57,6 +57,18 @@ class StoreCloseTest {
   }
 
   @Test
+  void watch_afterCloseWithBadArguments_reportsTheClosedStore() {
+    ReplicatedStore store = InMemoryStore.create(o -> o.ticker(new ManualTicker()));
+    store.close();
+
+    assertThatThrownBy(() -> store.watch().watch(KeyRange.all(), o -> o, null))
+        .isInstanceOf(StoreClosedException.class);
+    assertThatThrownBy(
+            () -> store.watch().watch(KeyRange.all(), o -> o.progressEvery(null), signal -> {}))
+        .isInstanceOf(StoreClosedException.class);
+  }
+
+  @Test
   void close_withThreads_leavesNoneBehind() {
     Set<Thread> before = storeThreads();
     ReplicatedStore store = InMemoryStore.create();
