@@ -217,11 +217,43 @@ class ArchitectureTest {
         Violation.dependency(CORE, STORE + ".mvcc"));
     ARCHITECTURE.check(
         noClasses()
+            .that(resideInAnyPackage(CORE))
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(
+                STORE + ".apply..",
+                STORE + ".lease..",
+                STORE + ".command..",
+                COMMON + ".health..",
+                COMMON + ".threads.."),
+        Violation.dependency(CORE, STORE + ".apply"),
+        Violation.dependency(CORE, COMMON + ".threads"));
+    ARCHITECTURE.check(
+        noClasses()
+            .that(resideInAnyPackage(ENGINE + ".standalone.."))
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(STORE + ".backup.."),
+        Violation.dependency(ENGINE + ".standalone", STORE + ".backup"));
+    ARCHITECTURE.check(
+        noClasses()
             .that(resideOutsideOfPackages(COMMON + ".."))
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(COMMON + ".settings..", COMMON + ".tls.."),
         Violation.dependency(ENGINE, COMMON + ".settings"));
+  }
+
+  /** The health of a member is the engine's concern. */
+  @Test
+  void frontend_doesNotDependOnHealth() {
+    ARCHITECTURE.check(
+        noClasses()
+            .that(resideInAnyPackage(FRONTEND + ".."))
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(COMMON + ".health.."),
+        Violation.dependency(FRONTEND, COMMON + ".health"));
   }
 
   /** Otherwise the client would reach the engine through these packages. */
