@@ -26,6 +26,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
+import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -66,12 +67,28 @@ public final class FaultDriver {
   private FaultDriver(PrintStream out, JsonNode config) {
     this.out = out;
     this.store = RaftStore.open(configOf(config));
-    release = new Release(config.path("previous").asText(), config.path("upgraded").asBoolean());
+    release =
+        new Release(config.path("previous").asText(), config.path("upgraded").asBoolean(true));
+    if (!release.isThisVersion()) {
+      checkHasOnlyOneCore();
+    }
     locks = new LockRequests(store, wire);
     replacing = new Replacing(store);
     replacing.start();
     if (joins(config)) {
       replacing.awaitVote();
+    }
+  }
+
+  /** Otherwise a member of a release could run this version's recipes without anyone noticing. */
+  private static void checkHasOnlyOneCore() {
+    List<URL> copies =
+        FaultDriver.class
+            .getClassLoader()
+            .resources("io/replistore/core/InMemoryStore.class")
+            .toList();
+    if (copies.size() != 1) {
+      throw new IllegalStateException("expected only the release's store-core, but got " + copies);
     }
   }
 
@@ -96,11 +113,15 @@ public final class FaultDriver {
       for (String line = in.readLine(); line != null; line = in.readLine()) {
         driver.accept(json.readTree(line));
       }
-    } catch (RuntimeException e) {
-      e.printStackTrace();
-      Runtime.getRuntime().halt(1);
+    } catch (RuntimeException | LinkageError e) {
+      exit(e);
     }
     Runtime.getRuntime().halt(0);
+  }
+
+  private static void exit(Throwable cause) {
+    cause.printStackTrace();
+    Runtime.getRuntime().halt(1);
   }
 
   private static RaftStoreConfig configOf(JsonNode config) {
@@ -164,6 +185,10 @@ public final class FaultDriver {
       response = wire.error(e, e instanceof IndeterminateException);
     } catch (RuntimeException e) {
       response = wire.error(e, true);
+    } catch (LinkageError e) {
+      // The driver does not fit this release. A missing response would pass as a timeout.
+      exit(e);
+      throw e;
     }
     write(out, response.put("id", request.get("id").asLong()));
     responded.countDown();
@@ -198,8 +223,7 @@ public final class FaultDriver {
       case "status" -> status();
       case "stats" -> stats();
       case "hash" -> hash(request);
-      case "backup" ->
-          head(store.maintenance().backup(Path.of(request.get("file").asText())).header());
+      case "backup" -> backup(request);
       case "watch" -> watch(request, responded);
       case "cancel" -> cancel(request);
       case "application" -> runApplication(request);
@@ -253,6 +277,13 @@ public final class FaultDriver {
                 Revision.of(request.get("rev").asLong()),
                 o -> physical ? o.physically().timeout(timeout) : o.timeout(timeout))
             .header());
+  }
+
+  private ObjectNode backup(JsonNode request) {
+    if (!release.isAtLeast("0.2.0")) {
+      throw new InvalidArgumentException("op", "backup", "unsupported");
+    }
+    return head(store.maintenance().backup(Path.of(request.get("file").asText())).header());
   }
 
   private ObjectNode grant(JsonNode request) {

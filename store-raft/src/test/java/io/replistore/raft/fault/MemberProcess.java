@@ -79,6 +79,13 @@ final class MemberProcess implements AutoCloseable {
   void awaitReady() {
     await("a member process").atMost(READY_MAX).until(() -> ready.isDone() || over);
     if (!ready.isDone()) {
+      checkRunning();
+    }
+  }
+
+  /** Throws with the end of the log if the process has exited. */
+  void checkRunning() {
+    if (over) {
       throw new IllegalStateException(
           "the output of a member has ended: " + process + "\n" + lastLogged(), unreadable);
     }

@@ -20,6 +20,8 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Three members in separate processes, over loopback. They can be killed, or start with a released
@@ -96,10 +98,23 @@ final class ProcessCluster implements FaultCluster {
     }
     ArrayNode peers = config.putArray("peers");
     ports.keySet().forEach(peer -> peers.add(peer(peer)));
-    // Earlier class path entries take precedence, so the rest may stay.
-    String classPath =
-        onRelease.contains(name) ? released + File.pathSeparator + THIS_VERSION : THIS_VERSION;
+    String classPath = onRelease.contains(name) ? classPathOfRelease() : THIS_VERSION;
     return new MemberProcess(classPath, config, root.resolve(name), root.resolve(name + ".log"));
+  }
+
+  /**
+   * The release's jars take precedence over this version, which supplies the driver. This version's
+   * store-core is left out, because its classes would stand in for those that have moved since.
+   */
+  private String classPathOfRelease() {
+    Stream<String> rest =
+        Stream.of(THIS_VERSION.split(File.pathSeparator)).filter(entry -> !isCore(entry));
+    return Stream.concat(Stream.of(released), rest).collect(Collectors.joining(File.pathSeparator));
+  }
+
+  private static boolean isCore(String entry) {
+    return entry.contains("store-core")
+        && !Path.of(entry).getFileName().toString().contains("test");
   }
 
   private ObjectNode peer(String name) {
@@ -174,6 +189,7 @@ final class ProcessCluster implements FaultCluster {
 
   /** Kills a member, which restarts with this version if it ran the release, and vice versa. */
   void switchRelease(String name) {
+    member(name).checkRunning();
     if (!onRelease.remove(name)) {
       onRelease.add(name);
     }

@@ -131,6 +131,10 @@ final class ProcessEndpoint implements Endpoint {
     return new MemberEnd(entries.keyValues(), responses.hash(hash, revision));
   }
 
+  void checkRunning() {
+    process.checkRunning();
+  }
+
   void kill() {
     process.kill();
   }

@@ -13,7 +13,7 @@ public record Release(String previous, boolean isThisVersion) {
   public static final String OLDEST_FOR_ROLLBACK = "0.4.0";
 
   /** Whether the member has what came with {@code version}. */
-  boolean isAtLeast(String version) {
+  public boolean isAtLeast(String version) {
     return isThisVersion || bothAreAtLeast(version);
   }
 
