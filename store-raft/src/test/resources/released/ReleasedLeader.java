@@ -1,4 +1,5 @@
 // Not compiled by the build: RollingUpgradeTest runs it on the internals of 0.4.0 and later.
+// It first changes each import from store-core to the package that the class has in that release.
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.core.internal.store.apply.LeaseListener;

@@ -20,6 +20,7 @@ import io.replistore.raft.upgrade.Application;
 import io.replistore.raft.upgrade.Release;
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,6 +28,7 @@ import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.jar.JarFile;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -49,6 +51,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 @EnabledIfSystemProperty(named = "replistore.released", matches = ".+")
 class RollingUpgradeTest {
   private static final Pattern RAFT_JAR = Pattern.compile("store-raft-(\\d+\\.\\d+\\.\\d+)");
+  private static final Pattern CORE_IMPORT =
+      Pattern.compile("import io\\.replistore\\.core\\.[a-z.]*(\\w+);");
 
   private static final Neighbors APPLICATION =
       new Neighbors(key -> key.startsWith(Bytes.utf8(Application.PREFIX)), false, false);
@@ -95,7 +99,7 @@ class RollingUpgradeTest {
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-cp",
             jars(release) + File.pathSeparator + libraries(),
-            "src/test/resources/released/ReleasedLeader.java");
+            leaderSource(release).toString());
     for (int i = 0; i < commands.size(); i++) {
       byte[] sent =
           CommandCodec.encode(new CommandCodec.Proposed(commands.get(i), new RequestId(1, i, 0)));
@@ -110,6 +114,32 @@ class RollingUpgradeTest {
     assertThat(Command.Kind.values())
         .filteredOn(Command.Kind::isClientWrite)
         .hasSameElementsAs(commands.stream().map(Command::kind).toList());
+  }
+
+  /** The program, with its imports from store-core changed to the packages of the release. */
+  private Path leaderSource(Path release) throws IOException {
+    String source = Files.readString(Path.of("src/test/resources/released/ReleasedLeader.java"));
+    List<String> classes = coreClasses(release);
+    return Files.writeString(
+        directory.resolve("ReleasedLeader.java"),
+        CORE_IMPORT
+            .matcher(source)
+            .replaceAll(name -> "import " + qualified(name.group(1), classes) + ";"));
+  }
+
+  private static String qualified(String simpleName, List<String> classes) {
+    List<String> found = classes.stream().filter(name -> name.endsWith("." + simpleName)).toList();
+    assertThat(found).as("the release's classes with the name %s", simpleName).hasSize(1);
+    return found.get(0);
+  }
+
+  private static List<String> coreClasses(Path release) throws IOException {
+    try (DirectoryStream<Path> jars = Files.newDirectoryStream(release, "store-core-*.jar");
+        JarFile jar = new JarFile(jars.iterator().next().toFile())) {
+      return jar.stream()
+          .map(entry -> entry.getName().replace(".class", "").replace('/', '.'))
+          .toList();
+    }
   }
 
   /** Without this version's classes, which would stand in for those that a release lacks. */
