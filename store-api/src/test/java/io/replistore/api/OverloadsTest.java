@@ -88,6 +88,20 @@ class OverloadsTest {
   }
 
   @Test
+  void put_textKeyAndBytes_encodesOnlyTheKey() {
+    Bytes value = Bytes.of((byte) 0xff);
+    UnaryOperator<PutOptions> options = PutOptions::withPrevious;
+    PutOptions chosen = options.apply(PutOptions.DEFAULT);
+
+    recording(KeyValueStore.class, PutOptions.DEFAULT).put(KEY.utf8(), value);
+    recording(AsyncKeyValueStore.class, PutOptions.DEFAULT).put(KEY.utf8(), value).join();
+
+    assertThat(calls).hasSize(2).containsOnly(List.of("put", KEY, value));
+    assertThat(Op.put(KEY.utf8(), value)).isEqualTo(new Op.Put(KEY, value, PutOptions.DEFAULT));
+    assertThat(Op.put(KEY.utf8(), value, options)).isEqualTo(new Op.Put(KEY, value, chosen));
+  }
+
+  @Test
   void asyncCompact_usesTheDefaultOptions() {
     recording(AsyncKeyValueStore.class, CompactOptions.DEFAULT).compact(Revision.of(7)).join();
 

@@ -20,6 +20,26 @@ public interface AsyncKeyValueStore {
     return put(Bytes.utf8(key), Bytes.utf8(value), o -> o);
   }
 
+  /**
+   * Puts bytes under a text key, with the default options; see {@link #put(Bytes, Bytes,
+   * UnaryOperator)}.
+   *
+   * @since 0.8.0
+   */
+  default CompletableFuture<PutResult> put(String key, Bytes value) {
+    return put(key, value, o -> o);
+  }
+
+  /**
+   * Puts bytes under a text key; see {@link #put(Bytes, Bytes, UnaryOperator)}.
+   *
+   * @since 0.8.0
+   */
+  default CompletableFuture<PutResult> put(
+      String key, Bytes value, UnaryOperator<PutOptions> options) {
+    return put(Bytes.utf8(key), value, options);
+  }
+
   /** Sets the value of a key; see {@link KeyValueStore#put(Bytes, Bytes, UnaryOperator)}. */
   CompletableFuture<PutResult> put(Bytes key, Bytes value, UnaryOperator<PutOptions> options);
 

@@ -32,7 +32,8 @@ import java.util.stream.Stream;
  *   <li>{@link UnavailableException} if a read timed out, or if a write was definitely not applied;
  *   <li>{@link IndeterminateException} if it is not known whether a write was applied;
  *   <li>{@link LimitExceededException} if a key, or an end of a range, is longer than {@link
- *       io.replistore.api.StoreLimits#keyBytesMax()}; this applies to reads too;
+ *       io.replistore.api.StoreLimits#keyBytesMax()}; this applies to reads too, but a range may
+ *       start {@linkplain KeyRange#after after} any valid key;
  *   <li>{@link StoreClosedException} if the store is closed.
  * </ul>
  *
@@ -51,6 +52,25 @@ public interface KeyValueStore {
   /** Puts text; see {@link #put(Bytes, Bytes, UnaryOperator)}. */
   default PutResult put(String key, String value, UnaryOperator<PutOptions> options) {
     return put(Bytes.utf8(key), Bytes.utf8(value), options);
+  }
+
+  /**
+   * Puts bytes under a text key, with the default options; see {@link #put(Bytes, Bytes,
+   * UnaryOperator)}.
+   *
+   * @since 0.8.0
+   */
+  default PutResult put(String key, Bytes value) {
+    return put(key, value, o -> o);
+  }
+
+  /**
+   * Puts bytes under a text key; see {@link #put(Bytes, Bytes, UnaryOperator)}.
+   *
+   * @since 0.8.0
+   */
+  default PutResult put(String key, Bytes value, UnaryOperator<PutOptions> options) {
+    return put(Bytes.utf8(key), value, options);
   }
 
   /** Puts with the default options; see {@link #put(Bytes, Bytes, UnaryOperator)}. */
@@ -125,8 +145,8 @@ public interface KeyValueStore {
 
   /**
    * Reads all keys in a range at one revision. The whole response is held in memory, so its size is
-   * limited. To read a large range, use {@link #stream}, or paginate with a limit and read all
-   * pages at the revision of the first one.
+   * limited. To read a large range, use {@link #stream}, or paginate with a limit and {@link
+   * KeyRange#after}, and read all pages at the revision of the first one.
    *
    * @throws ResponseTooLargeException if the response is larger than {@link
    *     io.replistore.api.StoreLimits#responseBytesMax()}. If the range has to be sorted, that

@@ -10,9 +10,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * One operation of a transaction.
  *
- * <p>The timeout, the consistency and {@link GetOptions#notOlderThan} in the options of an
- * operation are ignored. {@link TxnOptions} sets the timeout and the consistency of the whole
- * transaction.
+ * <p>The timeout and the consistency in the options of an operation are ignored. {@link TxnOptions}
+ * sets them for the whole transaction.
+ *
+ * <p>A read-only transaction waits for the highest {@link RangeOptions#notOlderThan} of its reads,
+ * in both branches and at any depth, before it evaluates its conditions. A transaction with a put
+ * or a delete does not wait: it runs after every write that was committed before it, so it sees
+ * every revision that a response has reported.
  *
  * <pre>{@code
  * Op.put("/lock/x", "me", o -> o.lease(lease.id()));
@@ -92,6 +96,25 @@ public sealed interface Op {
   /** Puts a key and a value as UTF-8; see {@link #put(Bytes, Bytes, UnaryOperator)}. */
   static Op put(String key, String value, UnaryOperator<PutOptions> options) {
     return put(Bytes.utf8(key), Bytes.utf8(value), options);
+  }
+
+  /**
+   * Puts bytes under a text key, with the default options; see {@link #put(Bytes, Bytes,
+   * UnaryOperator)}.
+   *
+   * @since 0.8.0
+   */
+  static Op put(String key, Bytes value) {
+    return put(key, value, o -> o);
+  }
+
+  /**
+   * Puts bytes under a text key; see {@link #put(Bytes, Bytes, UnaryOperator)}.
+   *
+   * @since 0.8.0
+   */
+  static Op put(String key, Bytes value, UnaryOperator<PutOptions> options) {
+    return put(Bytes.utf8(key), value, options);
   }
 
   /** Puts a key with the default options; see {@link #put(Bytes, Bytes, UnaryOperator)}. */

@@ -89,6 +89,7 @@ class ReadOnlyTest {
     ReplicatedStore view = view(kind);
 
     assertRejected("put", () -> view.kv().put("a", "2"));
+    assertRejected("put", () -> view.kv().put("a", A));
     assertRejected("touch", () -> view.kv().touch(A, o -> o));
     assertRejected("delete", () -> view.kv().delete("a"));
     assertRejected("delete", () -> view.kv().delete(KeyRange.none()));
