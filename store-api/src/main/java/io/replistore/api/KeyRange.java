@@ -35,7 +35,7 @@ public final class KeyRange {
    */
   public static KeyRange single(Bytes key) {
     requireKey(key);
-    return new KeyRange(key, new Bytes(Arrays.copyOf(key.array, key.array.length + 1)));
+    return new KeyRange(key, successor(key));
   }
 
   /** Works like {@link #single(Bytes)}, for the UTF-8 encoding of {@code key}. */
@@ -143,6 +143,29 @@ public final class KeyRange {
         && (other.end == null || start.compareTo(other.end) < 0);
   }
 
+  /**
+   * Returns the part of this range above {@code key}, or {@link #none()} if there is no such part.
+   * For the last key of a page in ascending key order, that is the range of the next page.
+   *
+   * @param key the exclusive bound, which need not lie in this range
+   * @since 0.8.0
+   */
+  public KeyRange after(Bytes key) {
+    return orNone(key.compareTo(start) < 0 ? start : successor(key), end);
+  }
+
+  /**
+   * Returns the part of this range below {@code key}, or {@link #none()} if there is no such part.
+   * For the last key of a page in descending key order, that is the range of the next page.
+   *
+   * @param key the exclusive bound, which need not lie in this range
+   * @since 0.8.0
+   */
+  public KeyRange before(Bytes key) {
+    Objects.requireNonNull(key, "key");
+    return orNone(start, end == null || key.compareTo(end) < 0 ? key : end);
+  }
+
   @Override
   public boolean equals(Object other) {
     return other instanceof KeyRange that
@@ -167,6 +190,16 @@ public final class KeyRange {
     if (key.isEmpty()) {
       throw new EmptyKeyException();
     }
+  }
+
+  private static KeyRange orNone(Bytes start, @Nullable Bytes end) {
+    KeyRange range = new KeyRange(start, end);
+    return range.isEmpty() ? NONE : range;
+  }
+
+  /** Returns the lowest key above {@code key}. */
+  private static Bytes successor(Bytes key) {
+    return new Bytes(Arrays.copyOf(key.array, key.array.length + 1));
   }
 
   /**

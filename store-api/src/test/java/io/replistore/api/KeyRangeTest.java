@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.replistore.api.error.EmptyKeyException;
 import io.replistore.api.error.InvalidRangeException;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -160,5 +161,41 @@ class KeyRangeTest {
         .isEqualTo(KeyRange.closedOpen(A, B))
         .hasSameHashCodeAs(KeyRange.closedOpen(A, B))
         .isNotEqualTo(KeyRange.atLeast(A));
+  }
+
+  @Test
+  void afterAndBefore_keepExactlyTheKeysOnThatSide() {
+    Bytes zero = Bytes.of((byte) 0);
+    List<Bytes> keys = List.of(zero, A, A.concat(zero), A.concat(FF), B, FF, FF.concat(zero));
+    List<KeyRange> ranges =
+        List.of(
+            KeyRange.all(),
+            KeyRange.none(),
+            KeyRange.single(A),
+            KeyRange.prefix(A),
+            KeyRange.prefix(FF),
+            KeyRange.atLeast(B),
+            KeyRange.closedOpen(A, FF));
+
+    for (KeyRange range : ranges) {
+      for (Bytes bound : keys) {
+        for (Bytes key : keys) {
+          assertThat(range.after(bound).contains(key))
+              .as("%s in %s after %s", key, range, bound)
+              .isEqualTo(range.contains(key) && key.compareTo(bound) > 0);
+          assertThat(range.before(bound).contains(key))
+              .as("%s in %s before %s", key, range, bound)
+              .isEqualTo(range.contains(key) && key.compareTo(bound) < 0);
+        }
+      }
+    }
+  }
+
+  @Test
+  void afterAndBefore_nothingLeft_returnNone() {
+    assertThat(KeyRange.single(A).after(A)).isEqualTo(KeyRange.none());
+    assertThat(KeyRange.single(A).before(A)).isEqualTo(KeyRange.none());
+    assertThat(KeyRange.prefix(A).after(FF)).isEqualTo(KeyRange.none());
+    assertThat(KeyRange.all().before(Bytes.empty())).isEqualTo(KeyRange.none());
   }
 }

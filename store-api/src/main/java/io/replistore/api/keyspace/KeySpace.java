@@ -6,6 +6,7 @@ import io.replistore.api.KeyValue;
 import io.replistore.api.Revision;
 import io.replistore.api.codec.Codec;
 import io.replistore.api.error.EmptyKeyException;
+import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.InvalidRangeException;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.UndecodableException;
@@ -147,6 +148,21 @@ public interface KeySpace<K, V> {
    * @throws UndecodableException if an entry cannot be decoded
    */
   Entries<K, V> entries(UnaryOperator<KeyQuery<K>> query);
+
+  /**
+   * Works like {@link #entries(UnaryOperator)}, for the entries that follow {@code key} in the
+   * query's order. Given the last key of a page and the same query, this reads the next page.
+   *
+   * @param key the exclusive bound, which need not exist. A key whose encoding is empty is lower
+   *     than all others
+   * @throws InvalidArgumentException if the query sorts by something other than the key
+   * @throws UnsupportedOperationException if an application's own implementation does not override
+   *     this method
+   * @since 0.8.0
+   */
+  default Entries<K, V> entriesAfter(K key, UnaryOperator<KeyQuery<K>> query) {
+    throw new UnsupportedOperationException(getClass().getName() + " has no entriesAfter");
+  }
 
   /** Streams all entries linearizably; see {@link #stream(UnaryOperator)}. */
   default Stream<Entry<K, V>> stream() {

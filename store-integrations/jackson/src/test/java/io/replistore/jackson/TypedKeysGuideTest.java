@@ -37,9 +37,12 @@ class TypedKeysGuideTest {
 
     List.of("2", "3", "8").forEach(id -> orders.put(id, paid));
     Entries<String, Order> page = orders.entries(q -> q.from("3").reading(o -> o.limit(2)));
+    String last = page.entries().get(page.entries().size() - 1).key();
+    Entries<String, Order> next = orders.entriesAfter(last, q -> q.reading(o -> o.limit(2)));
 
     assertThat(page.entries()).extracting(Entry::key).containsExactly("3", "7");
     assertThat(page.more()).isTrue();
+    assertThat(next.entries()).extracting(Entry::key).containsExactly("8");
 
     KeySpaceView<String, Order> view = orders.view();
     NavigableMap<String, Order> all = view.ready().join().map();

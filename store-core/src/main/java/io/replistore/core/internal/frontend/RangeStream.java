@@ -1,6 +1,5 @@
 package io.replistore.core.internal.frontend;
 
-import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.error.InvalidArgumentException;
@@ -70,13 +69,8 @@ public final class RangeStream implements Iterator<KeyValue> {
   private List<KeyValue> readPage(KeyRange range) {
     RangePage read = pages.apply(range);
     List<KeyValue> entries = read.keyValues();
-    rest = read.more() ? after(entries.get(entries.size() - 1).key(), range.endExclusive()) : null;
+    rest = read.more() ? range.after(entries.get(entries.size() - 1).key()) : null;
     return entries;
-  }
-
-  private static KeyRange after(Bytes key, @Nullable Bytes end) {
-    Bytes next = key.concat(Bytes.of((byte) 0));
-    return end == null ? KeyRange.atLeast(next) : KeyRange.closedOpen(next, end);
   }
 
   @Override

@@ -171,13 +171,24 @@ public final class RequestValidator {
   }
 
   private long rangeBytes(KeyRange range) {
-    checkKey(range.start());
+    if (!startsAfterALongestKey(range)) {
+      checkKey(range.start());
+    }
     Bytes end = range.endExclusive();
     // The end of a single key is one byte longer than the key itself.
     if (end != null && !range.isSingle()) {
       checkKey(end);
     }
     return OP_OVERHEAD_BYTES + range.start().length() + (end == null ? 0 : end.length());
+  }
+
+  /** The next page starts at the previous page's last key followed by a zero byte. */
+  private boolean startsAfterALongestKey(KeyRange range) {
+    Bytes start = range.start();
+    int longest = limits.keyBytesMax();
+    return start.length() - 1 == longest
+        && !range.isSingle()
+        && Objects.equals(KeyRange.single(start.slice(0, longest)).endExclusive(), start);
   }
 
   private long valueBytes(Bytes key, @Nullable Bytes value) {

@@ -12,7 +12,6 @@ import java.util.List;
 /** Shows a get, and a prefix that is read page by page. */
 final class Reads {
   private static final int PAGE = 50;
-  private static final Bytes ZERO = Bytes.of((byte) 0);
 
   private final ReplicatedStore store;
   private final Narrator narrator;
@@ -41,7 +40,7 @@ final class Reads {
     RangeResult first = page;
     collect(page, keys);
     while (page.more()) {
-      KeyRange rest = rest(prefix, keys.get(keys.size() - 1));
+      KeyRange rest = KeyRange.prefix(prefix).after(keys.get(keys.size() - 1));
       page = store.kv().range(rest, o -> o.limit(PAGE).atRevision(first.revision()));
       collect(page, keys);
     }
@@ -55,12 +54,6 @@ final class Reads {
         keys.size(),
         prefix,
         PAGE);
-  }
-
-  private static KeyRange rest(String prefix, Bytes after) {
-    Bytes end = KeyRange.prefix(prefix).endExclusive();
-    Bytes from = after.concat(ZERO);
-    return end == null ? KeyRange.atLeast(from) : KeyRange.closedOpen(from, end);
   }
 
   private static void collect(RangeResult page, List<Bytes> keys) {

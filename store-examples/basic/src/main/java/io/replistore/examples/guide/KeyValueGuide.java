@@ -9,7 +9,6 @@ import io.replistore.api.kv.DeleteResult;
 import io.replistore.api.kv.GetResult;
 import io.replistore.api.kv.RangeResult;
 import io.replistore.core.InMemoryStore;
-import java.util.Objects;
 import java.util.stream.Stream;
 
 /** The snippets of docs/guide/key-value.md. */
@@ -35,7 +34,7 @@ public final class KeyValueGuide {
     System.out.println(rate.utf8()); // 100
     System.out.println(store.kv().get("/config/other").exists()); // false
 
-    store.kv().put(Bytes.utf8("/blobs/1"), Bytes.of(new byte[] {1, 2, 3}));
+    store.kv().put("/blobs/1", Bytes.of(new byte[] {1, 2, 3}));
   }
 
   private static void range(ReplicatedStore store) {
@@ -61,9 +60,7 @@ public final class KeyValueGuide {
     Revision revision = page.revision(); // all pages are from this revision
     while (page.more()) {
       Bytes last = page.keyValues().get(page.keyValues().size() - 1).key();
-      Bytes next = last.concat(Bytes.of((byte) 0));
-      KeyRange rest = KeyRange.closedOpen(next, Objects.requireNonNull(all.endExclusive()));
-      page = store.kv().range(rest, o -> o.limit(2).atRevision(revision));
+      page = store.kv().range(all.after(last), o -> o.limit(2).atRevision(revision));
       System.out.println(page.keyValues().get(0).keyUtf8()); // /users/eve
     }
   }

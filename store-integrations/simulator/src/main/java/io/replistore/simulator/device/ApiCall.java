@@ -23,7 +23,7 @@ public enum ApiCall {
       "Leases keepAlive timeToLive hasKeyIn list",
       "AsyncLeases keepAlive timeToLive hasKeyIn",
       "Watches snapshotAndWatch",
-      "KeySpace get entries stream",
+      "KeySpace get entries entriesAfter stream",
       "Coordination openSession ephemeralKey",
       "FencedLock lock tryLock lockAsync tryLockAsync",
       "FencedSemaphore acquire tryAcquire acquireAsync tryAcquireAsync",

@@ -5,11 +5,13 @@ import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.codec.Codec;
 import io.replistore.api.error.EmptyKeyException;
+import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.UndecodableException;
 import io.replistore.api.error.UndecodableException.Part;
 import io.replistore.api.internal.ApplicationFailures;
 import io.replistore.api.keyspace.Entry;
 import io.replistore.api.keyspace.KeyQuery;
+import io.replistore.api.kv.Sort;
 import java.util.Optional;
 
 /**
@@ -72,5 +74,16 @@ record EntryCodec<K, V>(Bytes prefix, Codec<K> keys, Codec<V> values) {
       return KeyRange.none();
     }
     return end.isPresent() ? KeyRange.closedOpen(start, end.get()) : from(start);
+  }
+
+  /** The keys of {@code query} that follow {@code key} in its order. */
+  KeyRange rangeAfter(K key, KeyQuery<K> query) {
+    Sort sort = query.options().sort();
+    if (sort.target() != Sort.Target.KEY) {
+      throw new InvalidArgumentException(
+          "sort", sort.toString(), "must be by key to continue after a key");
+    }
+    Bytes bound = prefix.concat(keys.encode(key));
+    return sort.descending() ? range(query).before(bound) : range(query).after(bound);
   }
 }

@@ -113,7 +113,17 @@ public final class StoreKeySpace<K, V> implements KeySpace<K, V> {
   @Override
   public Entries<K, V> entries(UnaryOperator<KeyQuery<K>> query) {
     KeyQuery<K> chosen = query.apply(KeyQuery.all());
-    RangeResult result = store.kv().range(coding.range(chosen), o -> withValues(chosen));
+    return read(coding.range(chosen), chosen);
+  }
+
+  @Override
+  public Entries<K, V> entriesAfter(K key, UnaryOperator<KeyQuery<K>> query) {
+    KeyQuery<K> chosen = query.apply(KeyQuery.all());
+    return read(coding.rangeAfter(key, chosen), chosen);
+  }
+
+  private Entries<K, V> read(KeyRange range, KeyQuery<K> query) {
+    RangeResult result = store.kv().range(range, o -> withValues(query));
     return new Entries<>(
         result.header(), result.keyValues().stream().map(coding::decode).toList(), result.more());
   }

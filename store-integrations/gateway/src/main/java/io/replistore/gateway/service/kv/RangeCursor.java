@@ -1,6 +1,5 @@
 package io.replistore.gateway.service.kv;
 
-import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.kv.KeyValueStore;
@@ -9,7 +8,6 @@ import io.replistore.gateway.service.flow.SendBudget;
 import io.replistore.gateway.shaded.etcd.KvPb.RangeResponse;
 import io.replistore.gateway.translate.Wire;
 import java.util.Iterator;
-import java.util.Objects;
 import java.util.stream.Stream;
 
 /** Reads a range at one revision in parts, and holds no entries in between. Not thread-safe. */
@@ -64,12 +62,7 @@ final class RangeCursor {
     left -= part.getKvsCount();
     partEntries =
         bytes < PART_BYTES ? Math.min(2 * partEntries, PART_ENTRIES_MAX) : part.getKvsCount();
-    if (hasNext()) {
-      // A client's range ends at the reserved keys at the latest.
-      rest =
-          KeyRange.closedOpen(
-              last.key().concat(Bytes.of((byte) 0)), Objects.requireNonNull(rest.endExclusive()));
-    }
+    rest = rest.after(last.key());
     return part;
   }
 }
