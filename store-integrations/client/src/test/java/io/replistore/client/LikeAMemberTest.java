@@ -9,6 +9,7 @@ import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.Revision;
 import io.replistore.api.StoreLimits;
 import io.replistore.api.admin.Admin;
 import io.replistore.api.admin.QueueKind;
@@ -19,6 +20,7 @@ import io.replistore.api.coordination.Participation;
 import io.replistore.api.coordination.QueueConsumer;
 import io.replistore.api.coordination.Schedule;
 import io.replistore.api.coordination.ScheduledJob;
+import io.replistore.api.error.DeadlineExceededException;
 import io.replistore.api.error.LimitExceededException;
 import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.kv.Compare;
@@ -248,5 +250,20 @@ class LikeAMemberTest {
     assertThat(
             client.coordination().admin().queues(QueueKind.FIFO, o -> o).items().get(0).oldestAge())
         .isGreaterThanOrEqualTo(Duration.ofSeconds(10));
+  }
+
+  @Test
+  void readOnlyTxn_waitsForNotOlderThan_S5_17() {
+    Revision next = Revision.of(member.kv().put("k", "old").revision().value() + 1);
+    TxnRequest read =
+        TxnRequest.when().then(Op.range(KeyRange.single("k"), o -> o.notOlderThan(next)));
+    Duration brief = Duration.ofMillis(200);
+
+    assertThatThrownBy(() -> client.async().txn(read, o -> o.timeout(brief)).join())
+        .hasCauseInstanceOf(DeadlineExceededException.class);
+    var waiting = client.async().txn(read, o -> o.serializable().timeout(LONG));
+    member.kv().put("k", "new");
+
+    assertThat(waiting.join().range(0).first().valueUtf8()).isEqualTo("new");
   }
 }

@@ -8,10 +8,15 @@ import io.replistore.core.internal.engine.request.LocalReader;
 import io.replistore.core.internal.engine.request.RequestProposer;
 import io.replistore.core.internal.frontend.BlockingCalls;
 import io.replistore.core.internal.frontend.Callbacks;
+import io.replistore.core.internal.frontend.TxnReads;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-/** Commits transactions: read-only ones against the local state, all others through the log. */
+/**
+ * Commits transactions: read-only ones against the local state, all others through the log. Only
+ * the former wait for {@code notOlderThan}, because a new log entry follows every revision that
+ * exists.
+ */
 final class TxnCommitter {
   private final LocalReader reader;
   private final RequestProposer requests;
@@ -32,7 +37,7 @@ final class TxnCommitter {
           .measure(
               Operation.TXN,
               () -> {
-                BlockingCalls.forRead(reader.whenReady(options.consistency(), timeout), timeout);
+                BlockingCalls.forRead(whenReady(request, options, timeout), timeout);
                 return reader.txn(request);
               });
     }
@@ -50,9 +55,14 @@ final class TxnCommitter {
               Operation.TXN,
               () ->
                   callbacks.afterUsing(
-                      () -> reader.whenReady(options.consistency(), timeout),
+                      () -> whenReady(request, options, timeout),
                       (ready, use) -> reader.txn(request, use)));
     }
     return callbacks.afterWrite(() -> requests.txn(request, options), TxnResult.class);
+  }
+
+  private CompletableFuture<Void> whenReady(
+      TxnRequest request, TxnOptions options, Duration timeout) {
+    return reader.whenReady(options.consistency(), TxnReads.notOlderThan(request), timeout);
   }
 }

@@ -63,13 +63,22 @@ public final class LocalReader {
 
   /** Completes when this member may serve a read with {@code options}. */
   public CompletableFuture<Void> whenReady(GetOptions options) {
-    Duration timeout = timeout(options);
-    if (options.notOlderThan().isEmpty()) {
-      return whenReady(options.consistency(), timeout);
+    Revision notOlderThan = options.notOlderThan().orElse(Revision.ZERO);
+    return whenReady(options.consistency(), notOlderThan, timeout(options));
+  }
+
+  /**
+   * Completes when this member may serve a read of {@code consistency}, and has reached {@code
+   * notOlderThan}.
+   */
+  public CompletableFuture<Void> whenReady(
+      ReadConsistency consistency, Revision notOlderThan, Duration timeout) {
+    long revision = notOlderThan.value();
+    if (revision == 0) {
+      return whenReady(consistency, timeout);
     }
-    long revision = options.notOlderThan().get().value();
     long begin = state.ticker().nanos();
-    return whenReady(options.consistency(), timeout)
+    return whenReady(consistency, timeout)
         .thenCompose(
             done ->
                 store.revision() >= revision

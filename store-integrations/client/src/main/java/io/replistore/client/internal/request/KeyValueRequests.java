@@ -25,6 +25,7 @@ import io.replistore.client.internal.wire.Responses;
 import io.replistore.core.internal.common.time.Deadline;
 import io.replistore.core.internal.frontend.RequestValidator;
 import io.replistore.core.internal.frontend.TxnPuts;
+import io.replistore.core.internal.frontend.TxnReads;
 import io.replistore.gateway.shaded.etcd.KVGrpc;
 import io.replistore.gateway.shaded.etcd.KvPb;
 import java.time.Duration;
@@ -151,7 +152,7 @@ public final class KeyValueRequests {
         request.onlyReads()
             ? read(
                 consistency,
-                Revision.ZERO,
+                TxnReads.notOlderThan(request),
                 deadline,
                 kind -> send(request, kind, Map.of(), deadline))
             : write(request, deadline);
