@@ -21,12 +21,34 @@ public record TxnResult(Header header, boolean succeeded, List<OpResult> results
 
   /**
    * Returns the result of the read at {@code index} in the branch that was taken, counted from
-   * zero.
+   * zero. Check {@link #succeeded()} first; the message of either exception names that branch.
    *
    * @throws IndexOutOfBoundsException if the branch has no such operation
    * @throws ClassCastException if that operation is not a read
    */
   public RangeResult range(int index) {
-    return (RangeResult) results.get(index);
+    if (index < 0 || index >= results.size()) {
+      // The list throws this subclass for most sizes, so applications may catch either type.
+      throw new ArrayIndexOutOfBoundsException("no result at index " + index + ": " + branch());
+    }
+    OpResult result = results.get(index);
+    if (result instanceof RangeResult range) {
+      return range;
+    }
+    throw new ClassCastException(
+        "the result at index "
+            + index
+            + " is a "
+            + result.getClass().getSimpleName()
+            + ", not a RangeResult: "
+            + branch());
+  }
+
+  private String branch() {
+    return (succeeded ? "the \"then\"" : "the \"orElse\"")
+        + " branch ran, and has "
+        + results.size()
+        + (results.size() == 1 ? " result" : " results")
+        + "; check succeeded() first";
   }
 }
