@@ -63,6 +63,12 @@ final class ApplyProgress {
     isStalled = nanos - progressNanos >= graceNanos;
   }
 
+  /** A leader has missed no entry, so it is caught up even before it reaches its first target. */
+  void observeAsLeader(long nowApplied, long newest, long nanos) {
+    observe(nowApplied, newest, nanos);
+    isCaughtUp = !isOverdue;
+  }
+
   private void moveTarget(long index, long nanos) {
     hasTarget = true;
     target = index;
@@ -79,7 +85,10 @@ final class ApplyProgress {
     isStalled = false;
   }
 
-  /** Whether it has reached a target in time since the last {@link #reset}, and not missed one. */
+  /**
+   * Whether it has led or reached a target in time since the last {@link #reset}, and not missed
+   * one.
+   */
   boolean isCaughtUp() {
     return isCaughtUp;
   }

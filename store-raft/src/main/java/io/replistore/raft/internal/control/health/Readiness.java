@@ -185,7 +185,7 @@ public final class Readiness {
     add(facts, Fact.REPLACING_DATA, sources.isRepairing());
     add(facts, Fact.BEHIND, sources.isSuspended());
     if (view.isLeading()) {
-      progress.observe(applied, lastIndex, nanos);
+      progress.observeAsLeader(applied, lastIndex, nanos);
       addAsLeader(facts);
     } else if (leader != null && hasLeader) {
       // Only the current leader's report can show that a member has caught up.

@@ -218,6 +218,18 @@ class ReadinessTest {
   }
 
   @Test
+  void state_newLeaderTransfersLeadershipWithAnEntryInFlight_staysReady() {
+    context.leadership.lead(1);
+    own.lastIndex = 1;
+    assertState(SERVING);
+
+    responds(A, Role.FOLLOWER, 0);
+    context.leadership.follow(A, 2);
+
+    assertState(SERVING);
+  }
+
+  @Test
   void state_leaderReportsAStall_isStalledToo() {
     serve();
     responds(
