@@ -7,7 +7,6 @@ import io.replistore.raft.testing.TestMember;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -18,17 +17,6 @@ final class ClusterLife {
   private static final ByteArrayOutputStream LOGGED = new ByteArrayOutputStream();
 
   private ClusterLife() {}
-
-  static List<String> command() {
-    return List.of(
-        System.getProperty("java.home") + "/bin/java",
-        "-Xmx128m",
-        "-XX:TieredStopAtLevel=1",
-        "-XX:+UseSerialGC",
-        "-cp",
-        System.getProperty("java.class.path"),
-        ClusterLife.class.getName());
-  }
 
   public static void main(String[] args) {
     System.setErr(new PrintStream(LOGGED, true, UTF_8));

@@ -22,7 +22,8 @@ import java.util.function.Supplier;
  * @param disks opens the member's disk; throws the exceptions of {@code RaftStore.open}
  * @param network connects the member to its peers
  * @param gate can pause the member or simulate a crash
- * @param listens whether an empty member listens for an existing cluster before it bootstraps
+ * @param listens whether an empty member listens for an existing cluster before it bootstraps;
+ *     false if none can exist on its network
  */
 public record MemberEnvironment(
     Function<RaftStoreConfig, MemberDisk> disks, Network network, PauseGate gate, boolean listens) {

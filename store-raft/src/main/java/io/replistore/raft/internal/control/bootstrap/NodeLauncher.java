@@ -170,7 +170,10 @@ public final class NodeLauncher implements Bootstrap.Node, AutoCloseable {
     }
   }
 
-  /** An unintended bootstrap has no other symptom: the new cluster is healthy. */
+  /**
+   * Warns if a cluster may have existed before. An unintended bootstrap has no other symptom: the
+   * new cluster is healthy.
+   */
   void logStart(Bootstrap.Start start) {
     String store = members.cluster();
     if (!start.isBootstrap()) {
@@ -181,6 +184,8 @@ public final class NodeLauncher implements Bootstrap.Node, AutoCloseable {
           members.self());
     } else if (disk.base() != 0) {
       log.info("bootstrapping a cluster from a backup store={} member={}", store, members.self());
+    } else if (!base.environment().listens()) {
+      log.info("bootstrapping a new cluster store={} member={}", store, members.self());
     } else if (members.isAlone()) {
       log.warn(
           "bootstrapping a cluster of one member because no peers are configured; it starts empty, and other instances do not share its data store={} member={}",
