@@ -2,6 +2,7 @@ package io.replistore.junit5;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.core.InMemoryOptions;
+import io.replistore.core.testing.TestStore;
 import io.replistore.core.time.ManualTicker;
 import io.replistore.raft.testing.TestClusterOptions;
 import java.util.List;
@@ -72,6 +73,7 @@ public final class ReplistoreExtension
     boolean isOwnType =
         type == ReplicatedStore.class
             || type == ManualTicker.class
+            || type == TestStore.class
             || type == EtcdEndpoint.class
             || type.getName().equals("io.replistore.raft.testing.TestCluster");
     return isOwnType && !SpringContext.resolves(parameter, context);
@@ -82,6 +84,9 @@ public final class ReplistoreExtension
     Class<?> type = parameter.getParameter().getType();
     if (type == ReplicatedStore.class) {
       return storeOf(context).get();
+    }
+    if (type == TestStore.class) {
+      return storeOf(context).test();
     }
     if (type == EtcdEndpoint.class) {
       return gatewayOf(context).get();
@@ -94,12 +99,12 @@ public final class ReplistoreExtension
   }
 
   private StoreOfTest newStore(String owner, ExtensionContext context) {
-    return SpringContext.bean(context, ReplicatedStore.class)
-        .map(
-            bean ->
-                StoreOfTest.ofBean(
-                    owner, bean, SpringContext.bean(context, ManualTicker.class).orElse(null)))
-        .orElseGet(() -> StoreOfTest.create(owner, options.store, ClockRequests.isAny(context)));
+    return StoreOfTest.ofBeans(owner, context)
+        .orElseGet(
+            () ->
+                Requests.hasTestStore(context)
+                    ? StoreOfTest.createWithFaults(owner, options.store)
+                    : StoreOfTest.create(owner, options.store, Requests.hasClock(context)));
   }
 
   private GatewayOfTest gatewayOf(ExtensionContext context) {
@@ -171,8 +176,9 @@ public final class ReplistoreExtension
     }
 
     /**
-     * Sets the options of in-memory stores. If a test requests a {@link ManualTicker}, it overrides
-     * the clock in these options.
+     * Sets the options of in-memory stores, including a {@link TestStore}. A test that requests a
+     * {@link ManualTicker} or a {@code TestStore} gets a new clock instead of the one in these
+     * options.
      */
     public Builder store(UnaryOperator<InMemoryOptions> options) {
       return new Builder(options, cluster);

@@ -15,6 +15,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *   <li>{@code ReplicatedStore}: a new in-memory store
  *   <li>{@code ManualTicker}: the clock of that store, which then only the test advances. Without
  *       this parameter the store uses the system clock
+ *   <li>{@code TestStore}: a new in-memory store that the test can make fail. The {@code
+ *       ReplicatedStore} and the {@code ManualTicker} are then its {@code store()} and {@code
+ *       clock()}
  *   <li>{@code TestCluster}: a new in-memory cluster of three members, which has its own stores;
  *       needs store-raft
  *   <li>{@link EtcdEndpoint}: a URL on loopback at which etcd clients reach the store of the test;
@@ -22,14 +25,14 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * </ul>
  *
  * <p>Everything is closed after the test. If the test has failed, the content of the store and the
- * state of each member are first printed to standard error. Tests may run in parallel.
+ * state of each member or instance are first printed to standard error. Tests may run in parallel.
  *
  * <p>Constructors and methods such as {@code @BeforeEach} receive the objects of their test.
  * Objects that are injected into {@code @BeforeAll} are shared by all tests of the class.
  *
  * <p>In a Spring test, such as a {@code @SpringBootTest}, whose context has a {@code
  * ReplicatedStore}, that bean is injected instead and stays open. A {@code ManualTicker} must then
- * be a bean too.
+ * be a bean too, or the clock of a {@code TestStore} bean, which is also injected.
  *
  * <p>To set options, register a {@link ReplistoreExtension} instead.
  *

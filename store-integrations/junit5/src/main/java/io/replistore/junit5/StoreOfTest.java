@@ -3,23 +3,33 @@ package io.replistore.junit5;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.core.InMemoryOptions;
 import io.replistore.core.InMemoryStore;
+import io.replistore.core.testing.TestInstance;
+import io.replistore.core.testing.TestStore;
 import io.replistore.core.time.ManualTicker;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** The store of a test, with its clock. */
+/** The store of a test, with its clock and its {@link TestStore} if it has them. */
 final class StoreOfTest implements TestObject {
   private final String owner;
-  private final @Nullable ManualTicker clock;
   private final ReplicatedStore store;
+  private final @Nullable ManualTicker clock;
+  private final @Nullable TestStore test;
   private final boolean isBean;
 
   private StoreOfTest(
-      String owner, ReplicatedStore store, @Nullable ManualTicker clock, boolean isBean) {
+      String owner,
+      ReplicatedStore store,
+      @Nullable ManualTicker clock,
+      @Nullable TestStore test,
+      boolean isBean) {
     this.owner = owner;
     this.store = store;
     this.clock = clock;
+    this.test = test;
     this.isBean = isBean;
   }
 
@@ -30,16 +40,44 @@ final class StoreOfTest implements TestObject {
     ReplicatedStore store =
         InMemoryStore.create(
             o -> ticker == null ? options.apply(o) : options.apply(o).ticker(ticker));
-    return new StoreOfTest(owner, store, ticker, false);
+    return new StoreOfTest(owner, store, ticker, null, false);
+  }
+
+  /** A new {@link TestStore}. */
+  static StoreOfTest createWithFaults(String owner, UnaryOperator<InMemoryOptions> options) {
+    TestStore test = TestStore.open(o -> options.apply(o).ticker(new ManualTicker()));
+    return new StoreOfTest(owner, test.store(), test.clock(), test, false);
   }
 
   /** The store of a Spring context, which other tests share and Spring closes. */
-  static StoreOfTest ofBean(String owner, ReplicatedStore store, @Nullable ManualTicker clock) {
-    return new StoreOfTest(owner, store, clock, true);
+  static Optional<StoreOfTest> ofBeans(String owner, ExtensionContext context) {
+    Optional<TestStore> test = SpringContext.bean(context, TestStore.class);
+    return SpringContext.bean(context, ReplicatedStore.class)
+        .or(() -> test.map(TestStore::store))
+        .map(
+            store -> {
+              Optional<ManualTicker> clock =
+                  test.map(TestStore::clock)
+                      .or(() -> SpringContext.bean(context, ManualTicker.class));
+              return new StoreOfTest(owner, store, clock.orElse(null), test.orElse(null), true);
+            });
   }
 
+  /** Returns the closed store while its instance is down, so that {@code @AfterEach} still runs. */
   ReplicatedStore get() {
-    return store;
+    return test != null && !isBean && test.instance("a").isUp() ? test.store() : store;
+  }
+
+  TestStore test() {
+    if (test == null) {
+      throw new IllegalStateException(
+          isBean
+              ? "the store of the Spring context is not from a TestStore; declare a TestStore bean,"
+                  + " and a ReplicatedStore bean that returns its store()"
+              : "the test already has a plain in-memory store; add a TestStore parameter to the"
+                  + " method or constructor that has requested it");
+    }
+    return test;
   }
 
   ManualTicker clock() {
@@ -62,13 +100,27 @@ final class StoreOfTest implements TestObject {
   @Override
   public String report() {
     String time = clock == null ? "" : "clock: " + Duration.ofNanos(clock.nanos()) + "\n";
-    return time + StoreReport.of(store);
+    return time + (test == null ? StoreReport.of(store) : reportOf(test));
+  }
+
+  private static String reportOf(TestStore test) {
+    StringBuilder text = new StringBuilder();
+    for (TestInstance instance : test.instances()) {
+      text.append("instance ").append(instance.name());
+      text.append(instance.isUp() ? "\n" + StoreReport.of(instance.store()) : " is down\n");
+    }
+    return text.toString();
   }
 
   @Override
   public void close() {
-    if (!isBean) {
+    if (isBean) {
+      return;
+    }
+    if (test == null) {
       store.close();
+    } else {
+      test.close();
     }
   }
 }

@@ -7,9 +7,11 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 import static org.junit.platform.testkit.engine.EventConditions.finishedWithFailure;
 import static org.junit.platform.testkit.engine.TestExecutionResultConditions.message;
 
+import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.core.NeedsSockets;
+import io.replistore.core.testing.TestStore;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
@@ -58,6 +60,17 @@ class EtcdEndpointTest {
   }
 
   @ReplistoreTest
+  static class WithFaults {
+    @Test
+    void put(EtcdEndpoint etcd, TestStore test) throws IOException {
+      assertThat(etcd.store()).isSameAs(test.store());
+      test.loseNextResponse(KeyRange.single("a"));
+      assertThatThrownBy(() -> putOverHttp(etcd)).isInstanceOf(IOException.class);
+      assertThat(putOverHttp(etcd)).contains("\"revision\":\"3\"");
+    }
+  }
+
+  @ReplistoreTest
   static class BothParameters {
     @Test
     void store(ReplicatedStore store) {}
@@ -78,6 +91,11 @@ class EtcdEndpointTest {
     run(PerClass.class).assertStatistics(all -> all.succeeded(2));
 
     assertThat(SHARED).singleElement().satisfies(EtcdEndpointTest::assertClosed);
+  }
+
+  @Test
+  void endpoint_besideATestStore_hasItsFaults() {
+    run(WithFaults.class).assertStatistics(all -> all.succeeded(1));
   }
 
   @Test

@@ -6,6 +6,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.error.StoreClosedException;
+import io.replistore.core.testing.TestStore;
 import io.replistore.core.time.ManualTicker;
 import io.replistore.raft.testing.TestCluster;
 import java.io.ByteArrayOutputStream;
@@ -44,6 +45,16 @@ class FailureReportTest {
     }
 
     @Test
+    void withFaults(TestStore test) {
+      STORES.add(test.instance("y").store());
+      test.store().kv().put("/jobs/hourly", "started");
+      test.instance("x").disconnect();
+      test.store().kv().put("/jobs/hourly", "done");
+      test.instance("a").crash();
+      throw new AssertionError("failed on purpose");
+    }
+
+    @Test
     void aborted(ReplicatedStore store) {
       store.kv().put("/jobs/none", "not started");
       Assumptions.abort("not here");
@@ -52,7 +63,7 @@ class FailureReportTest {
 
   @Test
   void afterEach_failedTest_printsDiagnostics() {
-    String printed = errorsOf(() -> run().assertStatistics(all -> all.failed(2).aborted(1)));
+    String printed = errorsOf(() -> run().assertStatistics(all -> all.failed(3).aborted(1)));
 
     assertThat(printed)
         .contains("inMemory(ReplicatedStore, ManualTicker) failed")
@@ -62,8 +73,15 @@ class FailureReportTest {
         .contains("member a\n")
         .contains("member b is down")
         .contains("/jobs/weekly = started (revision 2)")
+        .containsSubsequence(
+            "instance a is down",
+            "instance x\n",
+            "leader unknown",
+            "/jobs/hourly = started",
+            "instance y\n",
+            "/jobs/hourly = done")
         .doesNotContain("/jobs/none");
-    assertThat(STORES).hasSize(2).allSatisfy(FailureReportTest::assertClosed);
+    assertThat(STORES).hasSize(3).allSatisfy(FailureReportTest::assertClosed);
   }
 
   private static Events run() {

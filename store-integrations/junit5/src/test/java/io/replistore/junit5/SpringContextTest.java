@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.core.InMemoryStore;
+import io.replistore.core.testing.TestStore;
 import io.replistore.core.time.ManualTicker;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.RepeatedTest;
@@ -31,6 +32,34 @@ class SpringContextTest {
 
   @Configuration(proxyBeanMethods = false)
   static class WithoutStore {}
+
+  @Configuration(proxyBeanMethods = false)
+  static class WithTestStore {
+    @Bean
+    TestStore testStore() {
+      return TestStore.open();
+    }
+
+    @Bean
+    ReplicatedStore store(TestStore test) {
+      return test.store();
+    }
+  }
+
+  @Nested
+  @ReplistoreTest
+  @SpringJUnitConfig(WithTestStore.class)
+  class ContextWithATestStore {
+    @RepeatedTest(2)
+    @Execution(ExecutionMode.SAME_THREAD)
+    void testStore_isTheBean_andStaysOpen(
+        ReplicatedStore store, ManualTicker clock, TestStore test, @Autowired TestStore bean) {
+      assertThat(test).isSameAs(bean);
+      assertThat(store).isSameAs(bean.store());
+      assertThat(clock).isSameAs(bean.clock());
+      assertThat(store.kv().get("a").exists()).isFalse();
+    }
+  }
 
   @Nested
   @ReplistoreTest
