@@ -16,19 +16,7 @@ public final class KeySpaceExample {
   /** Transfers money between two accounts and prints the balances. */
   public static void main(String[] args) {
     try (ReplicatedStore store = InMemoryStore.create(o -> o.ticker(new ManualTicker()))) {
-      KeySpace<String, Long> accounts =
-          store.coordination().keySpace("/accounts/", Codec.utf8(), Codec.int64());
-      accounts.put("alice", 100L);
-      accounts.putIfAbsent("bob", 0L);
-
-      Stm stm = store.coordination().stm();
-      stm.run(
-          tx -> {
-            long alice = tx.get(accounts, "alice").orElseThrow();
-            long bob = tx.get(accounts, "bob").orElseThrow();
-            tx.put(accounts, "alice", alice - 30);
-            tx.put(accounts, "bob", bob + 30);
-          });
+      KeySpace<String, Long> accounts = openAndTransfer(store);
       accounts.stream().forEach(e -> System.out.println(e.key() + " has " + e.value()));
 
       Entry<String, Long> bob = accounts.get("bob").orElseThrow();
@@ -41,5 +29,22 @@ public final class KeySpaceExample {
         System.out.println("the last: " + view.snapshot().map().lastEntry());
       }
     }
+  }
+
+  static KeySpace<String, Long> openAndTransfer(ReplicatedStore store) {
+    KeySpace<String, Long> accounts =
+        store.coordination().keySpace("/accounts/", Codec.utf8(), Codec.int64());
+    accounts.put("alice", 100L);
+    accounts.putIfAbsent("bob", 0L);
+
+    Stm stm = store.coordination().stm();
+    stm.run(
+        tx -> {
+          long alice = tx.get(accounts, "alice").orElseThrow();
+          long bob = tx.get(accounts, "bob").orElseThrow();
+          tx.put(accounts, "alice", alice - 30);
+          tx.put(accounts, "bob", bob + 30);
+        });
+    return accounts;
   }
 }

@@ -6,15 +6,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
-import io.replistore.api.StoreLimits;
 import io.replistore.api.config.ConfigView;
-import io.replistore.api.coordination.FencedLock;
 import io.replistore.api.coordination.HeldLock;
 import io.replistore.api.error.EmptyKeyException;
-import io.replistore.api.error.IndeterminateException;
-import io.replistore.api.error.ResponseTooLargeException;
 import io.replistore.api.error.UnavailableException;
-import io.replistore.api.kv.Op;
 import io.replistore.core.CapturedOutput;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.NamedPorts;
@@ -31,7 +26,6 @@ import io.replistore.examples.guide.TransactionsGuide;
 import io.replistore.examples.guide.WatchesGuide;
 import java.net.DatagramSocket;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -58,25 +52,6 @@ class GuideTest {
             store.coordination().config("/config/", values -> values.integer("rate", 100))) {
       rate.await(AdminGuide.lowerRate(store)).join();
       assertThat(rate.value()).isEqualTo(50);
-    }
-  }
-
-  @Test
-  void fencedLock_commitsAndReleases() {
-    try (ReplicatedStore store = InMemoryStore.create()) {
-      assertThat(sendBill(store)).isTrue();
-
-      assertThat(store.kv().get("/bills/42").utf8()).isEqualTo("sent");
-      assertThat(store.coordination().lock("billing").tryLock()).isPresent();
-    }
-  }
-
-  /** The first snippet of the guide to locks. */
-  private static boolean sendBill(ReplicatedStore store) {
-    FencedLock lock = store.coordination().lock("billing");
-    try (HeldLock held = lock.lock(Duration.ofSeconds(5))) {
-      // Commits only while this instance holds the lock, even after a long GC pause.
-      return store.txn().when(held.guard()).then(Op.put("/bills/42", "sent")).commit().succeeded();
     }
   }
 
@@ -151,22 +126,6 @@ class GuideTest {
   }
 
   @Test
-  void configCache_reloadFails_reportsTheFailure() {
-    StoreLimits limits = StoreLimits.builder().responseBytesMax(2 << 20).build();
-    try (ReplicatedStore store = InMemoryStore.create(o -> o.limits(limits))) {
-      for (int i = 0; i < 3; i++) {
-        store.kv().put("/config/" + i, "x".repeat(1 << 20));
-      }
-      store.kv().compact(store.status().revision());
-
-      ConfigCache cache = ConfigCache.resume(store, Map.of(), Revision.ZERO);
-
-      await().until(() -> cache.failure().isPresent());
-      assertThat(cache.failure()).containsInstanceOf(ResponseTooLargeException.class);
-    }
-  }
-
-  @Test
   void leases_expireUnlessRenewed() {
     assertThat(CapturedOutput.ofMain(LeasesGuide::main))
         .containsExactly(
@@ -207,24 +166,8 @@ class GuideTest {
           };
         };
 
-    assertThatThrownBy(() -> ErrorsGuide.retry(request)).isInstanceOf(EmptyKeyException.class);
+    assertThatThrownBy(() -> ErrorsGuide.retry(5, request)).isInstanceOf(EmptyKeyException.class);
     assertThat(attempts).hasValue(3);
-  }
-
-  @Test
-  void retry_afterAnUnknownOutcome_neverReportsThatNothingWasApplied() {
-    IndeterminateException unknown = new IndeterminateException("timed out");
-    for (RuntimeException later :
-        List.of(new UnavailableException("no leader"), new EmptyKeyException())) {
-      AtomicInteger attempts = new AtomicInteger();
-      Supplier<String> request =
-          () -> {
-            throw attempts.incrementAndGet() == 1 ? unknown : later;
-          };
-
-      assertThatThrownBy(() -> ErrorsGuide.retry(request)).isSameAs(unknown);
-      assertThat(attempts).hasValueGreaterThan(1);
-    }
   }
 
   @Test

@@ -27,14 +27,14 @@ public final class AsyncGuide {
     }
   }
 
-  private static void chain(ReplicatedStore store) {
+  static void chain(ReplicatedStore store) {
     AsyncStore async = store.async();
     CompletableFuture<GetResult> rate =
         async.kv().put("/config/rate", "100").thenCompose(put -> async.kv().get("/config/rate"));
     System.out.println(rate.join().utf8()); // 100
   }
 
-  private static void pipeline(ReplicatedStore store) {
+  static void pipeline(ReplicatedStore store) {
     List<CompletableFuture<PutResult>> batch = new ArrayList<>();
     for (int i = 0; i < 500; i++) {
       batch.add(store.async().kv().put("/items/" + i, "new"));
@@ -43,7 +43,7 @@ public final class AsyncGuide {
     System.out.println(store.kv().range(KeyRange.prefix("/items/"), o -> o.countOnly()).count());
   }
 
-  private static void recipes(ReplicatedStore store) {
+  static void recipes(ReplicatedStore store) {
     FencedLock lock = store.coordination().lock("reports");
     SharedCounter runs = store.coordination().counter("runs");
     CompletableFuture<CounterValue> run =

@@ -57,7 +57,7 @@ public final class ConfigCache implements WatchHandler {
   public void onCompacted(WatchSignal.Compacted signal) {
     try {
       // Events were lost, possibly deletes, so replace the whole cache.
-      RangeResult snapshot = retry(() -> store.kv().range(CONFIG, o -> o.serializable()));
+      RangeResult snapshot = retry(5, () -> store.kv().range(CONFIG, o -> o.serializable()));
       Map<String, String> reloaded = new ConcurrentHashMap<>();
       snapshot.keyValues().forEach(entry -> reloaded.put(entry.keyUtf8(), entry.valueUtf8()));
       values = reloaded;

@@ -16,8 +16,6 @@ import java.util.function.Supplier;
 
 /** The snippets of docs/guide/errors.md. */
 public final class ErrorsGuide {
-  private static final int ATTEMPTS_MAX = 5;
-
   private ErrorsGuide() {}
 
   /** Submits the same payment twice; it is recorded once. */
@@ -29,7 +27,7 @@ public final class ErrorsGuide {
     }
   }
 
-  private static void put(ReplicatedStore store) {
+  static void put(ReplicatedStore store) {
     try {
       store.kv().put("/config/rate", "100", o -> o.timeout(Duration.ofSeconds(30)));
     } catch (RequestException e) {
@@ -41,8 +39,7 @@ public final class ErrorsGuide {
     }
   }
 
-  private static TxnResult pay(ReplicatedStore store, String requestId)
-      throws InterruptedException {
+  static TxnResult pay(ReplicatedStore store, String requestId) throws InterruptedException {
     String marker = "/requests/" + requestId;
     Txn payment =
         store
@@ -50,11 +47,12 @@ public final class ErrorsGuide {
             .when(Compare.notExists(marker))
             .then(Op.put(marker, "", o -> o.ttl(Duration.ofDays(1))))
             .then(Op.put("/orders/7/state", "paid"));
-    return retry(payment::commit);
+    return retry(5, payment::commit);
   }
 
   /** Retries an idempotent request with exponential backoff and jitter. */
-  public static <T> T retry(Supplier<T> idempotentRequest) throws InterruptedException {
+  public static <T> T retry(int attemptsMax, Supplier<T> idempotentRequest)
+      throws InterruptedException {
     StoreException unknownOutcome = null;
     for (int attempt = 1; ; attempt++) {
       try {
@@ -65,7 +63,7 @@ public final class ErrorsGuide {
         }
         boolean retriable =
             e instanceof UnavailableException || e instanceof IndeterminateException;
-        if (!retriable || attempt == ATTEMPTS_MAX) {
+        if (!retriable || attempt >= attemptsMax) {
           throw unknownOutcome != null ? unknownOutcome : e;
         }
         Thread.sleep(ThreadLocalRandom.current().nextLong(50L << attempt));

@@ -27,7 +27,7 @@ public final class KeyValueGuide {
     }
   }
 
-  private static void putAndGet(ReplicatedStore store) {
+  static void putAndGet(ReplicatedStore store) {
     store.kv().put("/config/rate", "100");
 
     GetResult rate = store.kv().get("/config/rate");
@@ -37,7 +37,7 @@ public final class KeyValueGuide {
     store.kv().put("/blobs/1", Bytes.of(new byte[] {1, 2, 3}));
   }
 
-  private static void range(ReplicatedStore store) {
+  static void range(ReplicatedStore store) {
     store.kv().put("/users/ann", "admin");
     store.kv().put("/users/bob", "viewer");
     store.kv().put("/users/eve", "viewer");
@@ -51,7 +51,7 @@ public final class KeyValueGuide {
     System.out.println(result.count()); // 3
   }
 
-  private static void paginate(ReplicatedStore store) {
+  static void paginate(ReplicatedStore store) {
     Stream<KeyValue> users = store.kv().stream(KeyRange.prefix("/users/"));
     System.out.println(users.filter(user -> user.valueUtf8().equals("viewer")).count()); // 2
 
@@ -65,7 +65,7 @@ public final class KeyValueGuide {
     }
   }
 
-  private static void delete(ReplicatedStore store) {
+  static void delete(ReplicatedStore store) {
     System.out.println(store.kv().delete("/users/eve").deleted()); // 1
 
     DeleteResult rest = store.kv().delete(KeyRange.prefix("/users/"), o -> o.withPrevious());
@@ -75,7 +75,7 @@ public final class KeyValueGuide {
     store.kv().deleteInSteps(KeyRange.prefix("/events/"));
   }
 
-  private static void readLocally(ReplicatedStore store) {
+  static void readLocally(ReplicatedStore store) {
     Revision written = store.kv().put("/config/rate", "200").revision();
 
     // On any member: a local read that includes the write above.
@@ -83,7 +83,7 @@ public final class KeyValueGuide {
     System.out.println(rate.utf8()); // 200
   }
 
-  private static void scope(ReplicatedStore store) {
+  static void scope(ReplicatedStore store) {
     ReplicatedStore team = store.namespace("/team-a/");
     team.kv().put("rate", "7");
     System.out.println(store.kv().get("/team-a/rate").utf8()); // 7

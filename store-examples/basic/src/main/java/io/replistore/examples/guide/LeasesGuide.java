@@ -27,19 +27,19 @@ public final class LeasesGuide {
     }
   }
 
-  private static void expire(ReplicatedStore store, ManualTicker clock) {
+  static void expire(ReplicatedStore store, ManualTicker clock) {
     store.kv().put("/tokens/ann", "secret", o -> o.ttl(Duration.ofSeconds(10)));
 
     clock.advance(Duration.ofSeconds(11));
     System.out.println(store.kv().get("/tokens/ann").exists()); // false
   }
 
-  private static void refresh(ReplicatedStore store) {
+  static void refresh(ReplicatedStore store) {
     store.kv().put("/carts/ann", "2 items", o -> o.ttl(Duration.ofMinutes(30)));
     store.kv().touch("/carts/ann", o -> o.ttl(Duration.ofMinutes(30)));
   }
 
-  private static void hardDeadline(ReplicatedStore store) {
+  static void hardDeadline(ReplicatedStore store) {
     Duration lifetime = Duration.ofMinutes(15);
     store.kv().put("/resets/7f3a", Instant.now().plus(lifetime).toString(), o -> o.ttl(lifetime));
 
@@ -48,7 +48,7 @@ public final class LeasesGuide {
     System.out.println(valid); // true
   }
 
-  private static void renew(ReplicatedStore store, ManualTicker clock) {
+  static void renew(ReplicatedStore store, ManualTicker clock) {
     LeaseId id = store.leases().grant(Duration.ofSeconds(10)).id();
     store.kv().put("/workers/a", "idle", o -> o.lease(id));
 
@@ -61,7 +61,7 @@ public final class LeasesGuide {
     System.out.println(store.kv().get("/workers/a").exists()); // false
   }
 
-  private static void session(ReplicatedStore store, ManualTicker clock) {
+  static void session(ReplicatedStore store, ManualTicker clock) {
     try (Session session = store.coordination().openSession(o -> o.ttl(Duration.ofSeconds(5)))) {
       session.onLost(reason -> System.out.println("session ended: " + reason));
       store.kv().put("/workers/b", "idle", o -> o.lease(session.lease()));
@@ -71,12 +71,15 @@ public final class LeasesGuide {
     } // revokes the lease, which deletes the key
   }
 
-  private static void safetyMargin(ReplicatedStore store) {
+  static void safetyMargin(ReplicatedStore store) {
     Duration ttl = Duration.ofSeconds(20);
     Duration margin = Duration.ofSeconds(5);
     try (Session session = store.coordination().openSession(o -> o.ttl(ttl).safetyMargin(margin));
         HeldLock held = session.lock("export").lock(Duration.ofMinutes(1))) {
-      for (int file = 0; file < 3 && held.isHeld(); file++) {
+      for (int file = 0; file < 3; file++) {
+        if (!held.isHeld()) {
+          throw new IllegalStateException("lost the lock before file " + file);
+        }
         System.out.println("exporting file " + file); // each step must take less than the margin
       }
     }

@@ -1,9 +1,9 @@
 package io.replistore.examples.guide;
 
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.coordination.Coordination;
 import io.replistore.api.coordination.Schedule;
 import io.replistore.api.coordination.ScheduledJob;
-import io.replistore.api.coordination.SessionRecipes;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import java.time.Duration;
@@ -12,7 +12,8 @@ import java.time.ZoneOffset;
 
 /** Settles each day at 02:00, on one instance. */
 class Settlement {
-  static ScheduledJob start(ReplicatedStore store, SessionRecipes recipes) {
+  static ScheduledJob start(ReplicatedStore store) {
+    Coordination recipes = store.coordination();
     return recipes.schedule(
         "settle",
         Schedule.daily(LocalTime.of(2, 0), ZoneOffset.UTC),

@@ -22,7 +22,7 @@ public final class TransactionsGuide {
     }
   }
 
-  private static void putIfAbsent(ReplicatedStore store, String name) {
+  static void putIfAbsent(ReplicatedStore store, String name) {
     TxnResult result =
         store
             .txn()

@@ -24,7 +24,7 @@ public final class WatchesGuide {
     }
   }
 
-  private static void watch(ReplicatedStore store) {
+  static void watch(ReplicatedStore store) {
     WatchListener listener =
         signal -> {
           for (Event event : signal.events()) {
@@ -39,7 +39,7 @@ public final class WatchesGuide {
     watcher.close();
   }
 
-  private static void listThenWatch(ReplicatedStore store) {
+  static void listThenWatch(ReplicatedStore store) {
     store.kv().put("/config/mode", "fast");
     WatchListener listener = signal -> signal.events().forEach(e -> System.out.println(e.key()));
 
@@ -53,7 +53,7 @@ public final class WatchesGuide {
     watcher.close();
   }
 
-  private static void view(ReplicatedStore store) {
+  static void view(ReplicatedStore store) {
     try (LiveView config = store.watch().view(KeyRange.prefix("/config/"))) {
       config.ready().join(); // the initial load
 

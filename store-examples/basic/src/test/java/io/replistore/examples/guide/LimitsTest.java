@@ -1,19 +1,25 @@
 package io.replistore.examples.guide;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.config.ConfigView;
 import io.replistore.api.error.ConfigRejectedException;
-import io.replistore.core.InMemoryStore;
+import io.replistore.api.error.IndeterminateException;
+import io.replistore.api.error.NoLeaderException;
+import io.replistore.core.testing.TestStore;
+import java.time.Duration;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class LimitsTest {
-  @AutoClose private final ReplicatedStore store = InMemoryStore.create();
+  @AutoClose private final TestStore test = TestStore.open();
+  private final ReplicatedStore store = test.store();
   private final ConfigView<Limits> limits = Limits.open(store);
 
   @Test
@@ -35,5 +41,48 @@ class LimitsTest {
 
     assertEquals(50, limits.value().rate());
     assertTrue(limits.rejected().isPresent());
+  }
+
+  @Test
+  void keepsTheLastValidRateAfterACrash() {
+    store.kv().put("/config/rate", "50");
+    store.kv().put("/config/rate", "0");
+
+    test.instance("a").crash();
+
+    assertEquals(50, Limits.open(test.instance("a").restart()).value().rate());
+  }
+
+  @Test
+  void followsAChangeWhoseResponseWasLost() {
+    test.loseNextResponse(KeyRange.prefix("/config/"));
+
+    assertThrows(IndeterminateException.class, () -> limits.change(e -> e.put("rate", "200")));
+
+    assertEquals(200, limits.value().rate());
+  }
+
+  @Test
+  void followsAChangeThatWasCompacted() {
+    test.compactBehindWatchers(other -> other.kv().put("/config/rate", "200"));
+
+    assertEquals(200, limits.value().rate());
+  }
+
+  @Test
+  void keepsItsRateInAnOutage_whileANewInstanceHasTheDefault() {
+    AdminGuide.lowerRate(store);
+    test.loseQuorum();
+    ConfigView<Limits> added = Limits.open(test.instance("b").store());
+
+    assertThrows(NoLeaderException.class, () -> limits.change(e -> e.put("rate", "200")));
+    assertThrows(NoLeaderException.class, () -> AdminGuide.lowerRate(store));
+    assertEquals(50, limits.value().rate());
+    assertEquals(100, added.value().rate());
+    assertFalse(added.ready().isDone());
+
+    test.regainQuorum();
+    test.clock().advance(Duration.ofSeconds(5));
+    assertEquals(50, added.value().rate());
   }
 }

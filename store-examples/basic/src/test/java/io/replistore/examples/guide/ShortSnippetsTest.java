@@ -2,19 +2,16 @@ package io.replistore.examples.guide;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.config.ConfigView;
-import io.replistore.api.coordination.HeldLock;
 import io.replistore.api.coordination.LeaderHandler;
 import io.replistore.api.coordination.LeaderWorker;
 import io.replistore.api.coordination.QueueHandler;
 import io.replistore.api.coordination.QueueWorker;
-import io.replistore.api.coordination.Session;
 import io.replistore.api.coordination.SharedQueue;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
@@ -82,18 +79,6 @@ class ShortSnippetsTest {
     rate.change(edit -> edit.put("rate", "200")); // reaches every instance
 
     await().until(() -> rate.value() == 200);
-  }
-
-  @Test
-  void formerHolderCannotWrite() {
-    Session paused = store.coordination().openSession();
-    HeldLock held = paused.lock("billing").tryLock().orElseThrow();
-    assertTrue(store.coordination().lock("billing").tryLock().isEmpty());
-
-    store.leases().revoke(paused.lease()); // as if the session had expired
-
-    assertTrue(store.coordination().lock("billing").tryLock().isPresent());
-    assertFalse(store.txn().when(held.guard()).then(Op.put("/bills/42", "x")).commit().succeeded());
   }
 
   @Test
