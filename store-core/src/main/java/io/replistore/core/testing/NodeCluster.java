@@ -153,11 +153,23 @@ final class NodeCluster implements ClusterState {
     if (!node.isUp()) {
       throw new StoreClosedException();
     }
-    return currentHealth();
+    return healthOf(log.nodes());
   }
 
-  private ClusterHealth currentHealth() {
-    List<MemberHealth> all = log.nodes().stream().map(this::healthOf).toList();
+  /** A follower that has a leader probes no other member, so its listeners miss their faults. */
+  private List<Node> probed() {
+    return log.nodes().stream()
+        .filter(
+            other ->
+                leader().isEmpty()
+                    || role() == Role.LEADER
+                    || other.equals(node)
+                    || other.state().self().equals(SharedLog.LEADER))
+        .toList();
+  }
+
+  private ClusterHealth healthOf(List<Node> nodes) {
+    List<MemberHealth> all = nodes.stream().map(this::healthOf).toList();
     Set<MemberId> silent =
         all.stream()
             .filter(health -> health.report().isEmpty())
@@ -251,7 +263,7 @@ final class NodeCluster implements ClusterState {
     Notifier<HealthSnapshot> notifier =
         new Notifier<>(
             "a health listener",
-            () -> new HealthSnapshot(currentHealth(), isReady()),
+            () -> new HealthSnapshot(healthOf(probed()), isReady()),
             HealthSnapshot::isSameAs,
             now -> listener.onHealthChanged(now.cluster()));
     Subscription added = add(notifier);

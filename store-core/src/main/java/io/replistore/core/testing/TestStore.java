@@ -48,6 +48,18 @@ import org.slf4j.LoggerFactory;
  * A blocking call on an interrupted thread fails too, as on a member: a read throws {@link
  * UnavailableException}, and a write is applied but throws {@link IndeterminateException}.
  *
+ * <p>A test sees the state in which a cluster settles after a fault, and not the seconds before:
+ *
+ * <ul>
+ *   <li>An instance without a leader reports {@code NO_QUORUM} at once. A member first stays ready
+ *       in the state {@code FAILOVER}, and a write that it has sent by then has an unknown outcome.
+ *   <li>A write that has failed is never applied later. On a member, a write with an unknown
+ *       outcome can still commit after the call has thrown.
+ *   <li>A connected instance never lags, so its serializable reads, watchers and views are current.
+ *   <li>{@code health()} is current even on an interrupted thread, where a member returns what it
+ *       last knew of the others.
+ * </ul>
+ *
  * <p>Thread-safe.
  *
  * @since 0.8.0

@@ -73,6 +73,17 @@ class TestInstanceTest {
   }
 
   @Test
+  void crash_showsInHealth_butNotToTheHealthListenersOfFollowers() {
+    List<Boolean> healthy = new ArrayList<>();
+    second.cluster().addHealthListener(health -> healthy.add(health.isHealthy()));
+
+    first.crash();
+
+    assertThat(second.cluster().health().isHealthy()).isFalse();
+    assertThat(healthy).containsExactly(true);
+  }
+
+  @Test
   void close_releasesItsLocksAtOnce() {
     store.coordination().lock("l").tryLock().orElseThrow();
 
