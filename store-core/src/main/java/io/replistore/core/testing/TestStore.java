@@ -58,6 +58,9 @@ import org.slf4j.LoggerFactory;
  *   <li>A connected instance never lags, so its serializable reads, watchers and views are current.
  *   <li>{@code health()} is current even on an interrupted thread, where a member returns what it
  *       last knew of the others.
+ *   <li>Without a leader, a recipe that has to open a session throws {@link NoLeaderException} even
+ *       on an interrupted thread, where a member throws its superclass {@link
+ *       UnavailableException}.
  * </ul>
  *
  * <p>Thread-safe.

@@ -150,9 +150,10 @@ final class Script {
     for (int i = 0; i < CALLS_PER_FAULT; i++) {
       String instance = pick(INSTANCES);
       Call call = pick(List.of(Call.values()));
-      // An interrupted health() returns what a member happens to know, as TestStore documents.
-      boolean isInterrupted = random.nextInt(10) == 0 && call != Call.HEALTH;
       boolean isSlow = isUp(instance) && !reachesLeader(instance);
+      // The Javadoc of TestStore lists these two interrupted calls as differences.
+      boolean differs = call == Call.HEALTH || (call == Call.TRY_LOCK && isSlow);
+      boolean isInterrupted = random.nextInt(10) == 0 && !differs;
       // Such a candidate would join after the fault, in a race with the other one.
       boolean races = call == Call.JOIN && !hasQuorum;
       if (!crashed.contains(instance)
