@@ -4,6 +4,7 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.Role;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.error.UnavailableException;
 import io.replistore.api.maintenance.AutoCompaction;
 import io.replistore.core.internal.common.memory.MemoryBudget;
 import io.replistore.core.internal.common.util.Closer;
@@ -118,7 +119,7 @@ final class Node {
               new StoreEngine.Dependencies(
                   replication,
                   proposal -> RemoteResponse.of(withFaults(proposal, writes)),
-                  proposal -> RemoteResponse.of(writes.propose(proposal)),
+                  proposal -> RemoteResponse.of(ofRecipe(proposal, writes)),
                   () -> metrics,
                   threads::call,
                   threads::call,
@@ -133,6 +134,16 @@ final class Node {
   private CompletableFuture<Outcome> withFaults(Proposal proposal, WritePath writes) {
     return log.isReachedBy(this)
         ? log.faults().propose(proposal, writes)
+        : writes.propose(proposal);
+  }
+
+  /**
+   * A recipe waits for its session through a future of its own. Without a leader, an interrupt ends
+   * that wait on a member before the timeout does.
+   */
+  private CompletableFuture<Outcome> ofRecipe(Proposal proposal, WritePath writes) {
+    return Thread.currentThread().isInterrupted() && !log.isReachedBy(this)
+        ? CompletableFuture.failedFuture(new UnavailableException("interrupted while waiting"))
         : writes.propose(proposal);
   }
 

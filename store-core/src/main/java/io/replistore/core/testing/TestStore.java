@@ -45,7 +45,11 @@ import org.slf4j.LoggerFactory;
  * changes a fault, before that call returns.
  *
  * <p>A request that a member would retry until its timeout fails at once, with the same exception.
- * A blocking call on an interrupted thread fails too, as on a member: a read throws {@link
+ * A call that waits for an event, such as {@code lock(timeout)} or a read with {@code notOlderThan}
+ * a later revision, blocks until another thread causes the event or advances the clock; use its
+ * asynchronous form in a test with one thread.
+ *
+ * <p>A blocking call on an interrupted thread fails too, as on a member: a read throws {@link
  * UnavailableException}, and a write is applied but throws {@link IndeterminateException}.
  *
  * <p>A test sees the state in which a cluster settles after a fault, and not the seconds before:
@@ -58,9 +62,6 @@ import org.slf4j.LoggerFactory;
  *   <li>A connected instance never lags, so its serializable reads, watchers and views are current.
  *   <li>{@code health()} is current even on an interrupted thread, where a member returns what it
  *       last knew of the others.
- *   <li>Without a leader, a recipe that has to open a session throws {@link NoLeaderException} even
- *       on an interrupted thread, where a member throws its superclass {@link
- *       UnavailableException}.
  * </ul>
  *
  * <p>Thread-safe.

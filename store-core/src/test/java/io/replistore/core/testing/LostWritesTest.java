@@ -127,6 +127,15 @@ class LostWritesTest {
   }
 
   @Test
+  void interruptedThread_withoutALeader_failsForTheInterrupt() {
+    test.loseQuorum();
+    Thread.currentThread().interrupt();
+
+    assertThatThrownBy(store.coordination().lock("l")::tryLock)
+        .isExactlyInstanceOf(UnavailableException.class);
+  }
+
+  @Test
   void interruptedThread_writesWithAnUnknownOutcome_andReadsOnlyLocally() {
     List<Boolean> listenerSawInterrupt = new ArrayList<>();
     store

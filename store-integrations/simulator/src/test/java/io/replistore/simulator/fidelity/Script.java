@@ -151,8 +151,8 @@ final class Script {
       String instance = pick(INSTANCES);
       Call call = pick(List.of(Call.values()));
       boolean isSlow = isUp(instance) && !reachesLeader(instance);
-      // The Javadoc of TestStore lists these two interrupted calls as differences.
-      boolean differs = call == Call.HEALTH || (call == Call.TRY_LOCK && isSlow);
+      // The Javadoc of TestStore lists this interrupted call as a difference.
+      boolean differs = call == Call.HEALTH;
       boolean isInterrupted = random.nextInt(10) == 0 && !differs;
       // Such a candidate would join after the fault, in a race with the other one.
       boolean races = call == Call.JOIN && !hasQuorum;
