@@ -74,7 +74,7 @@ final class NodeCluster implements ClusterState {
 
   @Override
   public String name() {
-    return "test";
+    return "test-store";
   }
 
   @Override

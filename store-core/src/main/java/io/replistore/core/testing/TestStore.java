@@ -145,8 +145,9 @@ public final class TestStore implements AutoCloseable {
    *
    * <p>A put, delete or transaction counts if it names a key in the range, in either branch. The
    * keys include the prefix of a namespace. Writes that a recipe makes, such as a lock or a queue,
-   * do not use up the fault, and neither do writes without a quorum. Each call adds one fault, and
-   * a write takes the oldest one that matches.
+   * do not use up the fault, and neither do writes without a quorum. Writes through typed keys, an
+   * STM or a configuration's {@code change} do count. Each call adds one fault, and a write takes
+   * the oldest one that matches.
    *
    * @throws InvalidRangeException if {@code keys} is empty
    */

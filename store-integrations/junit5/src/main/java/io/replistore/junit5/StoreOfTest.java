@@ -56,11 +56,23 @@ final class StoreOfTest implements TestObject {
         .or(() -> test.map(TestStore::store))
         .map(
             store -> {
+              Optional<TestStore> source = test.filter(bean -> isSourceOf(bean, store));
               Optional<ManualTicker> clock =
-                  test.map(TestStore::clock)
+                  source
+                      .map(TestStore::clock)
                       .or(() -> SpringContext.bean(context, ManualTicker.class));
-              return new StoreOfTest(owner, store, clock.orElse(null), test.orElse(null), true);
+              return new StoreOfTest(owner, store, clock.orElse(null), source.orElse(null), true);
             });
+  }
+
+  /**
+   * Without a store bean of its own, the starter opens a store that the faults would not reach. The
+   * cluster's name is compared, because the bean may be a namespace or a proxy.
+   */
+  private static boolean isSourceOf(TestStore test, ReplicatedStore store) {
+    return test.instances().stream()
+        .filter(TestInstance::isUp)
+        .allMatch(instance -> instance.store().cluster().name().equals(store.cluster().name()));
   }
 
   /** Returns the closed store while its instance is down, so that {@code @AfterEach} still runs. */

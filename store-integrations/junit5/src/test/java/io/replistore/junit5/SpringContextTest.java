@@ -1,14 +1,18 @@
 package io.replistore.junit5;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.testing.TestStore;
 import io.replistore.core.time.ManualTicker;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -58,6 +62,35 @@ class SpringContextTest {
       assertThat(store).isSameAs(bean.store());
       assertThat(clock).isSameAs(bean.clock());
       assertThat(store.kv().get("a").exists()).isFalse();
+    }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  static class WithUnrelatedStores {
+    @Bean
+    TestStore testStore() {
+      return TestStore.open();
+    }
+
+    @Bean
+    ReplicatedStore store() {
+      return InMemoryStore.create();
+    }
+  }
+
+  @Nested
+  @SpringJUnitConfig(WithUnrelatedStores.class)
+  class ContextWithUnrelatedStores {
+    private final AtomicReference<StoreOfTest> found = new AtomicReference<>();
+
+    @RegisterExtension
+    final BeforeEachCallback lookUp =
+        context -> found.set(StoreOfTest.ofBeans("test", context).orElseThrow());
+
+    @Test
+    void testStore_isRejectedWithTheRemedy() {
+      assertThatThrownBy(found.get()::test)
+          .hasMessageContaining("a ReplicatedStore bean that returns its store()");
     }
   }
 

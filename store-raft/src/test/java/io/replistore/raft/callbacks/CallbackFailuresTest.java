@@ -28,7 +28,7 @@ class CallbackFailuresTest {
   private static final Pattern PUBLIC_CLASS_FILE =
       Pattern.compile(
           "(?!.*(/test-classes/|/test/|-testkit|/internal/))"
-              + ".*/io/replistore/(api/.*|core/|raft/|raft/testing/)[^/]*\\.class");
+              + ".*/io/replistore/(api/.*|core/|core/testing/|raft/|raft/testing/)[^/]*\\.class");
 
   /** Parameters that the store or the JDK implements. */
   private static final Set<String> NO_CALLBACKS =

@@ -23,6 +23,7 @@ import io.replistore.api.keyspace.KeySpace;
 import io.replistore.api.topic.Topic;
 import io.replistore.api.view.ViewSnapshot;
 import io.replistore.api.watch.Watcher;
+import io.replistore.core.testing.TestStore;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -36,6 +37,15 @@ final class FunctionRows {
 
   static List<Row> all() {
     return List.of(
+        row(
+            "TestStore.compactBehindWatchers",
+            (store, fault) -> {
+              try (TestStore test = TestStore.open()) {
+                fault.assertPassedOn(() -> test.compactBehindWatchers(other -> fault.raise()));
+                Thread.interrupted();
+                test.store().kv().put("/reconnected", "");
+              }
+            }),
         row(
             "ConfigReader",
             (store, fault) -> config(store, values -> fault.parse(values.text("a", "")))),

@@ -66,7 +66,7 @@ public final class ErrorsGuide {
         if (!retriable || attempt >= attemptsMax) {
           throw unknownOutcome != null ? unknownOutcome : e;
         }
-        Thread.sleep(ThreadLocalRandom.current().nextLong(50L << attempt));
+        Thread.sleep(ThreadLocalRandom.current().nextLong(50L << Math.min(attempt, 6)));
       }
     }
   }
