@@ -47,9 +47,8 @@ final class WriteFaults {
 
   private synchronized @Nullable Fault take(Command command) {
     for (int i = 0; i < waiting.size(); i++) {
-      if (written(command)
-          .filter(keys -> !isOfRecipe(keys))
-          .anyMatch(waiting.get(i).keys()::intersects)) {
+      KeyRange faulty = waiting.get(i).keys();
+      if (written(command).anyMatch(keys -> !isOfRecipe(keys) && faulty.intersects(keys))) {
         return waiting.remove(i);
       }
     }
