@@ -38,6 +38,9 @@ import org.jspecify.annotations.Nullable;
 final class Node {
   private static final long CACHE_BYTES_MAX = 16L << 20;
 
+  /** Each node has its own copy of the history, so compaction leaves the heap for this many. */
+  private static final int COPIES = 8;
+
   /** A follower that has missed more entries gets a snapshot, as it would from a truncated log. */
   private static final int MISSED_MAX = 100_000;
 
@@ -102,7 +105,7 @@ final class Node {
               state,
               replication,
               environment.compaction(),
-              MemoryBudget.inMemoryBytes(),
+              MemoryBudget.inMemoryBytes() / COPIES,
               () -> cluster.role() == Role.LEADER,
               settings.requestTimeout());
       // Runs in reverse order.

@@ -125,7 +125,7 @@ public final class TestStore implements AutoCloseable {
    * @throws InvalidArgumentException if {@code name} is {@code leader}
    */
   public TestInstance instance(String name) {
-    MemberId id = MemberId.of(name);
+    MemberId id = MemberId.of(Objects.requireNonNull(name, "name"));
     if (id.equals(SharedLog.LEADER)) {
       throw new InvalidArgumentException(
           "name", name, "is used by the hidden leader; choose another");
@@ -152,7 +152,7 @@ public final class TestStore implements AutoCloseable {
    * @throws InvalidRangeException if {@code keys} is empty
    */
   public void loseNextWrite(KeyRange keys) {
-    shared.faults().add(keys, /* isApplied= */ false);
+    shared.faults().add(Objects.requireNonNull(keys, "keys"), /* isApplied= */ false);
   }
 
   /**
@@ -160,7 +160,7 @@ public final class TestStore implements AutoCloseable {
    * {@link IndeterminateException} all the same.
    */
   public void loseNextResponse(KeyRange keys) {
-    shared.faults().add(keys, /* isApplied= */ true);
+    shared.faults().add(Objects.requireNonNull(keys, "keys"), /* isApplied= */ true);
   }
 
   /**

@@ -161,7 +161,7 @@ class LostWritesTest {
   @ParameterizedTest
   @MethodSource("io.replistore.core.testing.RecipeCalls#all")
   void interruptedThread_failsEachBlockingCallOfARecipe(Consumer<ReplicatedStore> call) {
-    store.coordination().lock("opens the session").tryLock().orElseThrow();
+    assertThat(store.coordination().lock("opens the session").tryLock()).isPresent();
     Thread.currentThread().interrupt();
 
     assertThatThrownBy(() -> call.accept(store))

@@ -69,7 +69,7 @@ class OutagesTest {
   @MethodSource("io.replistore.core.testing.RecipeCalls#all")
   void loseQuorum_failsEachBlockingCallOfARecipe_withoutTheClock(Consumer<ReplicatedStore> call) {
     ReplicatedStore withSession = test.instance("b").store();
-    withSession.coordination().lock("opens the session").tryLock().orElseThrow();
+    assertThat(withSession.coordination().lock("opens the session").tryLock()).isPresent();
     test.loseQuorum();
 
     assertThatThrownBy(() -> call.accept(store)).isInstanceOf(NoLeaderException.class);

@@ -43,7 +43,7 @@ class TestInstanceTest {
   @Test
   void instances_shareTheData_butNeitherNameNorSession() {
     store.kv().put("/a", "1");
-    store.coordination().lock("l").tryLock().orElseThrow();
+    assertThat(store.coordination().lock("l").tryLock()).isPresent();
 
     ReplicatedStore late = test.instance("c").store();
 
@@ -58,7 +58,7 @@ class TestInstanceTest {
 
   @Test
   void crash_keepsItsLocksUntilTheTtl_evenAfterARestart() {
-    store.coordination().lock("l").tryLock().orElseThrow();
+    assertThat(store.coordination().lock("l").tryLock()).isPresent();
     test.clock().advance(ofDays(1));
 
     first.crash();
@@ -85,7 +85,7 @@ class TestInstanceTest {
 
   @Test
   void close_releasesItsLocksAtOnce() {
-    store.coordination().lock("l").tryLock().orElseThrow();
+    assertThat(store.coordination().lock("l").tryLock()).isPresent();
 
     store.close();
 
