@@ -60,6 +60,7 @@ record NodeWiring(
         new RaftStateMachine(
             state.machine(),
             context.leadership(),
+            requests.proposer().awaited(),
             base.threads().completer(),
             snapshotReads,
             snapshots.counts(),
@@ -123,6 +124,7 @@ record NodeWiring(
     client.observeHeartbeats(
         (from, response) -> {
           created.fitness().onResponse(from, response);
+          created.promises().onHeartbeatResponse(from, response);
           control.onHeartbeatResponse();
         });
     clusterId.onLoaded(

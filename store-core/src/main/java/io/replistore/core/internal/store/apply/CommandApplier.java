@@ -26,7 +26,7 @@ import java.time.Duration;
 
 /** Applies one entry of the log. */
 final class CommandApplier {
-  private final MemberId self;
+  private final MemberId responder;
   private final MvccWriter writer;
   private final LeaseApplier leases;
   private final KeyLeases keyLeases;
@@ -42,7 +42,7 @@ final class CommandApplier {
       LeaseReports reports,
       MemberApplier members,
       LogEntry entry) {
-    this.self = self;
+    this.responder = entry.responderOr(self);
     this.writer = writer;
     this.leases = new LeaseApplier(writer, table, reports, entry);
     this.keyLeases = new KeyLeases(writer, table, leases);
@@ -77,7 +77,7 @@ final class CommandApplier {
   }
 
   private Header header(long revision) {
-    return new Header(self, Revision.of(revision), new Term(entry.term()));
+    return new Header(responder, Revision.of(revision), new Term(entry.term()));
   }
 
   private Result apply(Command command) {

@@ -73,7 +73,7 @@ final class Deduplicator {
     }
     RememberedOutcome then = table.get(id(requestId));
     if (then != null) {
-      return duplicateResponses.replay(entry, then);
+      return duplicateResponses.responding(entry).replay(entry, then);
     }
     if (mayBeForgotten(requestId, entry)) {
       return new Outcome.Forgotten(entry.index());

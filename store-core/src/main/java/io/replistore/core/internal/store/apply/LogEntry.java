@@ -1,5 +1,6 @@
 package io.replistore.core.internal.store.apply;
 
+import io.replistore.api.cluster.MemberId;
 import io.replistore.core.internal.store.command.Command;
 import io.replistore.core.internal.store.command.RequestId;
 import java.util.OptionalLong;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  *     built. The flag affects neither the state nor whether the command is rejected
  * @param timeNanos the replicated clock when the leader appended the entry; empty if the leader had
  *     not started the clock
+ * @param responder the member that the response's header names; null for this member
  */
 public record LogEntry(
     long index,
@@ -25,7 +27,24 @@ public record LogEntry(
     Command command,
     @Nullable RequestId requestId,
     boolean awaited,
-    OptionalLong timeNanos) {
+    OptionalLong timeNanos,
+    @Nullable MemberId responder) {
+
+  /** An entry whose response names this member. */
+  public LogEntry(
+      long index,
+      long term,
+      Command command,
+      @Nullable RequestId requestId,
+      boolean awaited,
+      OptionalLong timeNanos) {
+    this(index, term, command, requestId, awaited, timeNanos, null);
+  }
+
+  MemberId responderOr(MemberId self) {
+    return responder == null ? self : responder;
+  }
+
   /** An entry without a time. */
   public LogEntry(
       long index, long term, Command command, @Nullable RequestId requestId, boolean awaited) {

@@ -28,6 +28,10 @@ import java.util.function.Function;
  * are discarded. Apply thread only; all earlier changes must be committed.
  */
 record ResponseReplayer(MemberId self, MvccStore store) {
+  /** The replayer whose headers name the responder of {@code copy}. */
+  ResponseReplayer responding(LogEntry copy) {
+    return new ResponseReplayer(copy.responderOr(self), store);
+  }
 
   /** The outcome of {@code copy}, whose original had the outcome {@code then}. */
   Outcome replay(LogEntry copy, RememberedOutcome then) {

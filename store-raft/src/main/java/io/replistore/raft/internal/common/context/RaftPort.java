@@ -43,8 +43,8 @@ public interface RaftPort {
   /** Whether the node considers itself the leader and is not transferring leadership. */
   boolean isLeading();
 
-  /** The newest entry that the node knows to be committed. */
-  long committedIndex();
+  /** The newest entry that this leader has committed, or has promised to a follower. */
+  long leaderReadIndex();
 
   /** The newest entry whose effects can be read at this member. */
   long appliedIndex();
@@ -66,6 +66,13 @@ public interface RaftPort {
   }
 
   interface EntryListener extends FailureListener {
+    /**
+     * Whether a follower waits for the entry, and should commit it without the leader if it may.
+     */
+    default boolean wantsEarlyCommit() {
+      return false;
+    }
+
     /**
      * This member has applied the entry.
      *

@@ -73,7 +73,7 @@ public final class LeaderLease {
       return false;
     }
     // Read before checking the lease: while it lasts, no other leader can have committed more.
-    long committed = port.committedIndex();
+    long committed = port.leaderReadIndex();
     Renewal renewal = held;
     return ticker.nanos() - renewal.begin() < nanos
         && renewal.view().isLeading()

@@ -8,10 +8,12 @@ import io.replistore.api.error.InternalErrorException;
 import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnsupportedFormatException;
+import io.replistore.core.internal.common.threads.ListenerCall;
 import io.replistore.core.internal.common.threads.Tasks;
 import io.replistore.core.internal.common.value.Outcome;
 import io.replistore.core.internal.store.apply.LogEntry;
 import io.replistore.core.internal.store.apply.StateMachine;
+import io.replistore.raft.internal.common.context.AwaitedWrites;
 import io.replistore.raft.internal.common.context.LeaderTracker;
 import io.replistore.raft.internal.common.context.RaftPort;
 import io.replistore.raft.internal.common.wire.CommandCodec;
@@ -63,6 +65,7 @@ public final class RaftStateMachine extends StateMachineAdapter {
 
   private final StateMachine machine;
   private final LeaderTracker leadership;
+  private final AwaitedWrites forwarded;
   private final Executor completer;
   private final SnapshotReads reads;
   private final SnapshotTransfers snapshots;
@@ -72,6 +75,7 @@ public final class RaftStateMachine extends StateMachineAdapter {
   // The current batch; apply thread only.
   private final List<LogEntry> entries = new ArrayList<>();
   private final List<Awaited> awaited = new ArrayList<>();
+  private final List<AwaitedForward> awaitedForwards = new ArrayList<>();
   private long batchEntries;
   private long batchBytes;
   private int taken;
@@ -86,6 +90,9 @@ public final class RaftStateMachine extends StateMachineAdapter {
    * @param to the end position, exclusive
    */
   private record Awaited(RaftPort.EntryListener proposer, int from, int to) {}
+
+  /** A command at {@code position} of the current batch that this member forwarded. */
+  private record AwaitedForward(AwaitedWrites.Waiter waiter, int position) {}
 
   /** Called on the apply thread. */
   public interface Listener {
@@ -114,6 +121,7 @@ public final class RaftStateMachine extends StateMachineAdapter {
   public RaftStateMachine(
       StateMachine machine,
       LeaderTracker leadership,
+      AwaitedWrites forwarded,
       Executor completer,
       SnapshotReads reads,
       SnapshotCounts snapshotCounts,
@@ -121,6 +129,7 @@ public final class RaftStateMachine extends StateMachineAdapter {
       Listener listener) {
     this.machine = machine;
     this.leadership = leadership;
+    this.forwarded = forwarded;
     this.completer = completer;
     this.reads = reads;
     this.snapshots =
@@ -186,14 +195,19 @@ public final class RaftStateMachine extends StateMachineAdapter {
     int from = entries.size();
     CommandCodec.Entry entry = CommandCodec.decodeEntry(bytes);
     for (CommandCodec.Proposed proposed : entry.commands()) {
+      AwaitedWrites.Waiter waiter = proposer == null ? forwarded.find(proposed.requestId()) : null;
+      if (waiter != null) {
+        awaitedForwards.add(new AwaitedForward(waiter, entries.size()));
+      }
       entries.add(
           new LogEntry(
               iterator.getIndex(),
               iterator.getTerm(),
               proposed.command(),
               proposed.requestId(),
-              proposer != null,
-              entry.timeNanos()));
+              proposer != null || waiter != null,
+              entry.timeNanos(),
+              waiter == null ? null : waiter.leader()));
     }
     if (proposer != null) {
       awaited.add(new Awaited(proposer, from, entries.size()));
@@ -219,6 +233,10 @@ public final class RaftStateMachine extends StateMachineAdapter {
       timings.onLogStep(LogStep.APPLY, System.nanoTime() - began);
       listener.onApplied(batchEntries, taken - batchEntries, batchBytes);
       respond(List.copyOf(awaited), outcomes);
+      for (AwaitedForward one : awaitedForwards) {
+        ListenerCall.run(
+            "a write listener", () -> one.waiter.onApplied(outcomes.get(one.position)));
+      }
     }
     clearBatch();
   }
@@ -226,6 +244,7 @@ public final class RaftStateMachine extends StateMachineAdapter {
   private void clearBatch() {
     entries.clear();
     awaited.clear();
+    awaitedForwards.clear();
     batchEntries = 0;
     batchBytes = 0;
     taken = 0;

@@ -4,6 +4,9 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.core.internal.common.threads.Tasks;
 import io.replistore.core.internal.common.time.Deadline;
 import io.replistore.core.internal.common.time.OpenRequests;
+import io.replistore.core.internal.common.value.Outcome;
+import io.replistore.core.internal.store.command.RequestId;
+import io.replistore.raft.internal.common.context.AwaitedWrites;
 import io.replistore.raft.internal.common.context.MemberClock;
 import io.replistore.raft.internal.common.context.PeerCalls;
 import io.replistore.raft.internal.common.context.RaftPort;
@@ -18,6 +21,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -36,6 +40,7 @@ final class ForwardQueue {
 
   private final PeerCalls calls;
   private final RaftPort port;
+  private final AwaitedWrites awaited;
   private final MemberClock timing;
   private final Executor executor;
   private final RttEstimator rtt;
@@ -44,16 +49,57 @@ final class ForwardQueue {
   /** One per leader, so that a paused or partitioned former leader holds up nothing. */
   private final Map<MemberId, Batcher<Forwarded>> batchers = new ConcurrentHashMap<>();
 
-  /** Receives a command's outcome. */
-  @FunctionalInterface
+  /** Receives a command's outcome, by exactly one call. */
   interface Listener {
     /**
-     * Called once with the command's result from {@link PeerCalls#call}.
+     * Called with the command's result from {@link PeerCalls#call}.
      *
      * @return completes when no caller is waiting for this response any more
      */
     CompletableFuture<?> onResponse(
         RpcCodec.@Nullable Response response, @Nullable Throwable error);
+
+    /** This member has applied the command before the response arrived. */
+    void onApplied(Outcome outcome);
+  }
+
+  /**
+   * A command in a message of its own, which ends with the response or with this member's apply.
+   */
+  private final class Single implements AwaitedWrites.Waiter {
+    private final Forwarded command;
+    private final Batcher.InFlightBatch inFlight;
+    private final AtomicBoolean isReported = new AtomicBoolean();
+
+    Single(Forwarded command, Batcher.InFlightBatch inFlight) {
+      this.command = command;
+      this.inFlight = inFlight;
+    }
+
+    @Override
+    public MemberId leader() {
+      return command.leader;
+    }
+
+    /** Any other outcome belongs to one copy of the command, which may be an earlier attempt. */
+    @Override
+    public void onApplied(Outcome outcome) {
+      if ((outcome instanceof Outcome.Done || outcome instanceof Outcome.Rejected) && isFirst()) {
+        inFlight.expect(1);
+        end(
+            inFlight,
+            () -> {
+              command.listener.onApplied(outcome);
+              return CompletableFuture.completedFuture(null);
+            });
+      }
+    }
+
+    /** Whether the caller is the one that reports the outcome. */
+    boolean isFirst() {
+      awaited.remove(command.id, this);
+      return isReported.compareAndSet(false, true);
+    }
   }
 
   /**
@@ -88,7 +134,8 @@ final class ForwardQueue {
 
   /** A command for the presumed {@code leader}, whose response is useless after the deadline. */
   @SuppressWarnings("ArrayRecordComponent") // never compared
-  record Forwarded(MemberId leader, byte[] command, Deadline deadline, Listener listener)
+  record Forwarded(
+      MemberId leader, RequestId id, byte[] command, Deadline deadline, Listener listener)
       implements Batcher.Item<Forwarded> {
     @Override
     public int length() {
@@ -99,8 +146,14 @@ final class ForwardQueue {
   /**
    * Sends through {@code calls}, on caller threads and on {@code executor}, which may reject tasks.
    */
-  ForwardQueue(PeerCalls calls, RaftPort port, MemberClock timing, Executor executor) {
+  ForwardQueue(
+      PeerCalls calls,
+      RaftPort port,
+      AwaitedWrites awaited,
+      MemberClock timing,
+      Executor executor) {
     this.port = port;
+    this.awaited = awaited;
     this.calls = calls;
     this.timing = timing;
     this.executor = executor;
@@ -123,6 +176,11 @@ final class ForwardQueue {
   }
 
   private void send(List<Forwarded> batch, Batcher.InFlightBatch inFlight) {
+    Forwarded first = batch.get(0);
+    Single single = batch.size() == 1 ? new Single(first, inFlight) : null;
+    if (single != null) {
+      awaited.add(first.id, single);
+    }
     long sentAt = timing.ticker().nanos();
     CompletableFuture<?> unused =
         call(batch)
@@ -130,11 +188,13 @@ final class ForwardQueue {
                 (response, error) -> {
                   CommitPoint commit = null;
                   if (response instanceof RpcCodec.Response.Done done) {
-                    rtt.onResponse(batch.get(0).leader, sentAt);
-                    inFlight.expect(batch.size());
+                    rtt.onResponse(first.leader, sentAt);
                     commit = done.commit();
                   }
-                  end(inFlight, () -> reported(batch, response, error));
+                  if (single == null || single.isFirst()) {
+                    inFlight.expect(response instanceof RpcCodec.Response.Done ? batch.size() : 0);
+                    end(inFlight, () -> reported(batch, response, error));
+                  }
                   if (commit != null) {
                     port.commit(commit);
                   }

@@ -25,13 +25,20 @@ final class LeaderProposal extends PendingProposal implements LogQueue.Listener 
   private final byte[] bytes;
   private final boolean setsDeadlines;
   private final long onlyInTerm;
+  private final boolean isForwardedAlone;
   private final AtomicBoolean isDone = new AtomicBoolean();
 
-  LeaderProposal(RaftProposer proposer, EncodedCommand command, long onlyInTerm, Duration timeout) {
+  LeaderProposal(
+      RaftProposer proposer,
+      EncodedCommand command,
+      long onlyInTerm,
+      boolean isForwardedAlone,
+      Duration timeout) {
     super(proposer, timeout);
     this.bytes = command.bytes();
     this.setsDeadlines = command.setsDeadlines();
     this.onlyInTerm = onlyInTerm;
+    this.isForwardedAlone = isForwardedAlone;
   }
 
   @Override
@@ -55,6 +62,11 @@ final class LeaderProposal extends PendingProposal implements LogQueue.Listener 
   @Override
   public boolean setsDeadlines() {
     return setsDeadlines;
+  }
+
+  @Override
+  public boolean isForwardedAlone() {
+    return isForwardedAlone;
   }
 
   @Override

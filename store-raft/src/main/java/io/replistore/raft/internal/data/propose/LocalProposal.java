@@ -117,7 +117,7 @@ final class LocalProposal extends PendingProposal {
       proposer
           .forwards()
           .add(
-              new ForwardQueue.Forwarded(leader, bytes, deadline(), next::onResponse),
+              new ForwardQueue.Forwarded(leader, requestId, bytes, deadline(), next),
               mayBeAppended);
     }
     // The leader may have changed between reading the view and setting this attempt.
@@ -178,7 +178,7 @@ final class LocalProposal extends PendingProposal {
   }
 
   /** One attempt to append the command to the log of a leader. */
-  private final class Attempt implements LogQueue.Listener {
+  private final class Attempt implements LogQueue.Listener, ForwardQueue.Listener {
     /** The member that the attempt was sent to; null for {@link #waiting} and {@link #finished}. */
     private final @Nullable MemberId leader;
 
@@ -191,7 +191,8 @@ final class LocalProposal extends PendingProposal {
     }
 
     /** Completes when the caller has the outcome, or when this attempt has failed. */
-    private CompletableFuture<?> onResponse(
+    @Override
+    public CompletableFuture<?> onResponse(
         RpcCodec.@Nullable Response response, @Nullable Throwable error) {
       if (error != null) {
         if (Futures.cause(error) instanceof PeerCalls.NotSentException) {

@@ -32,6 +32,11 @@ final class LogQueue {
     /** Whether the command may grant, renew or checkpoint a lease. */
     boolean setsDeadlines();
 
+    /** Whether another member has forwarded the command, in a message of its own. */
+    default boolean isForwardedAlone() {
+      return false;
+    }
+
     /** Whether {@link #onApplied} would neither block nor take long. */
     boolean isQuick(Outcome outcome);
 
@@ -133,6 +138,12 @@ final class LogQueue {
   private record Entry(
       List<Waiting> commands, int callers, Batcher.InFlightBatch inFlight, EntryTime time)
       implements RaftPort.EntryListener {
+    /** With batches, CPU time matters more than a round trip. */
+    @Override
+    public boolean wantsEarlyCommit() {
+      return commands.stream().anyMatch(one -> one.listener.isForwardedAlone());
+    }
+
     @Override
     public void onApplied(List<Outcome> outcomes) {
       time.onApplied();

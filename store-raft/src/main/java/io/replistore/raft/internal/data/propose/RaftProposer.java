@@ -16,6 +16,7 @@ import io.replistore.core.internal.engine.request.ReadYourWrites;
 import io.replistore.core.internal.store.command.Command;
 import io.replistore.core.internal.store.command.RequestId;
 import io.replistore.core.internal.store.lease.EntryClock;
+import io.replistore.raft.internal.common.context.AwaitedWrites;
 import io.replistore.raft.internal.common.context.LeaderTracker;
 import io.replistore.raft.internal.common.context.MemberClock;
 import io.replistore.raft.internal.common.context.MemberContext;
@@ -51,6 +52,7 @@ public final class RaftProposer implements Proposer {
   private final Retries retries;
   private final LogQueue log;
   private final ForwardQueue forwards;
+  private final AwaitedWrites awaited = new AwaitedWrites();
   private final int pendingMax;
   private final long session = new SecureRandom().nextLong();
   private final AtomicLong sequence = new AtomicLong();
@@ -99,7 +101,8 @@ public final class RaftProposer implements Proposer {
     this.pending = new OpenRequests<>(context.ticker(), MemberClock.GRACE);
     this.retries = context.timing().retries();
     this.log = new LogQueue(port, entryClock, context.timing(), retries.executor());
-    this.forwards = new ForwardQueue(context.calls(), port, context.timing(), retries.executor());
+    this.forwards =
+        new ForwardQueue(context.calls(), port, awaited, context.timing(), retries.executor());
     this.pendingMax = context.config().limits().pendingRequestsMax();
     leadership.addListener(this::onLeadership);
   }
@@ -166,7 +169,8 @@ public final class RaftProposer implements Proposer {
           for (EncodedCommand command : commands) {
             outcomes.add(
                 begin(
-                    new LeaderProposal(this, command, LeaderProposal.ANY_TERM, timeout),
+                    new LeaderProposal(
+                        this, command, LeaderProposal.ANY_TERM, commands.size() == 1, timeout),
                     pendingMax));
           }
         });
@@ -184,7 +188,7 @@ public final class RaftProposer implements Proposer {
   public CompletableFuture<Outcome> proposeInTerm(Command command, long term, Duration timeout) {
     try {
       EncodedCommand encoded = EncodedCommand.of(command, CommandCodec.encode(command));
-      return begin(new LeaderProposal(this, encoded, term, timeout), Integer.MAX_VALUE);
+      return begin(new LeaderProposal(this, encoded, term, false, timeout), Integer.MAX_VALUE);
     } catch (StoreException e) {
       return CompletableFuture.failedFuture(e);
     }
@@ -239,6 +243,11 @@ public final class RaftProposer implements Proposer {
   /** The failure for a command that may be in a log when the proposer closes. */
   static IndeterminateException stopped(StoreException cause) {
     return new IndeterminateException("the store stopped before the outcome was known", cause);
+  }
+
+  /** The forwarded writes whose outcome the state machine should report. */
+  public AwaitedWrites awaited() {
+    return awaited;
   }
 
   /** The number of pending proposals, including forwarded ones from other members. */

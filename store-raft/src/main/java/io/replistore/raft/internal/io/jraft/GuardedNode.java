@@ -7,6 +7,7 @@ import io.replistore.raft.internal.common.wire.CommitPoint;
 import io.replistore.raft.internal.io.jraft.timer.AdaptiveElectionTimeout;
 import io.replistore.raft.shaded.alipay.sofa.jraft.Status;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.State;
+import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogId;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.PeerId;
 import io.replistore.raft.shaded.alipay.sofa.jraft.error.RaftError;
 import io.replistore.raft.shaded.alipay.sofa.jraft.error.RaftException;
@@ -48,6 +49,7 @@ public final class GuardedNode extends VotingNode {
           index -> ballotBox().setLastCommittedIndex(index));
   private final AppendBackpressure backpressure =
       new AppendBackpressure(this::logManager, this::evictEntriesIfNothingToApply);
+  private final Promises promises = new Promises();
   private final LeaderLease lease;
   private final ThreadFailures failures = ThreadFailures.current();
   private final AdaptiveElectionTimeout electionTimeout;
@@ -195,6 +197,10 @@ public final class GuardedNode extends VotingNode {
   @Override
   public @Nullable Message handleAppendEntriesRequest(
       AppendEntriesRequest request, RpcRequestClosure done) {
+    if (PromiseTag.isOn(request)) {
+      received.onPromise(new LogId(request.getPrevLogIndex(), request.getTerm()));
+      return PromiseTag.UNSENT_RESPONSE;
+    }
     if (history.isPresent() && !history.get().admits(request)) {
       return diverged(AppendEntriesResponse.getDefaultInstance());
     }
@@ -220,13 +226,13 @@ public final class GuardedNode extends VotingNode {
             && isConfirmation(response)
             && backpressure.wouldRejectResend(request)
         ? AppendBackpressure.busy()
-        : fitness().addOwn(response);
+        : PromiseTag.addTo(fitness().addOwn(response));
   }
 
   /** Returns the rejection, or null if {@code done} gets the response. */
   private @Nullable Message append(AppendEntriesRequest request, RpcRequestClosure done) {
     return backpressure.admit(request)
-        ? super.handleAppendEntriesRequest(request, new Acknowledgement(done))
+        ? super.handleAppendEntriesRequest(request, new Acknowledgement(this, request, done))
         : AppendBackpressure.busy();
   }
 
@@ -252,28 +258,6 @@ public final class GuardedNode extends VotingNode {
       }
     } finally {
       writeLock.unlock();
-    }
-  }
-
-  /**
-   * Forwards the response to an append. For entries that were received before, jraft responds once
-   * the log has been written up to them, and acknowledges them even if that write failed.
-   */
-  private final class Acknowledgement extends RpcRequestClosure {
-    private final RpcRequestClosure done;
-
-    Acknowledgement(RpcRequestClosure done) {
-      super(done.getRpcCtx());
-      this.done = done;
-    }
-
-    @Override
-    public void sendResponse(Message response) {
-      if (isConfirmation(response) && hasLogFailed()) {
-        done.run(new Status(RaftError.EIO, "The log cannot be written."));
-      } else {
-        done.sendResponse(response);
-      }
     }
   }
 
@@ -321,7 +305,37 @@ public final class GuardedNode extends VotingNode {
     return received;
   }
 
-  private static boolean isConfirmation(Message reply) {
+  public Promises promises() {
+    return promises;
+  }
+
+  /**
+   * Called with the node's lock, while this leader appends the entry at {@code index}. A leader
+   * that serves reads from its lease promises nothing, because each promise would make those reads
+   * wait.
+   */
+  void promiseWhenSynced(long index) {
+    if (guard.isEmpty()) {
+      promises.onAppend(
+          new LogId(index, currentTerm()),
+          EarlyCommit.followers(getServerId(), configuration(), fsmCaller().getLastAppliedIndex()));
+    }
+  }
+
+  @Override
+  protected void onLeaderSynced(long index) {
+    promises.onSynced(index);
+  }
+
+  /**
+   * The newest entry that any member can know to be committed in this leader's term. Everything
+   * that the leader answers from its own state must first have applied this index.
+   */
+  long readIndex() {
+    return Math.max(committedIndex(), promises.newestIndex(currentTerm()));
+  }
+
+  static boolean isConfirmation(Message reply) {
     return reply instanceof AppendEntriesResponse response && response.getSuccess();
   }
 
@@ -407,7 +421,8 @@ public final class GuardedNode extends VotingNode {
       if (isLeader(false) && !listPeers().contains(getServerId())) {
         done.run(new Status(RaftError.EPERM, "The leader is no longer a voter."));
       } else if (isConfirmedBy(request)) {
-        done.setResponse(PairRead.response(new CommitPoint(committedIndex(), currentTerm())));
+        done.setResponse(
+            PairRead.response(readIndex(), new CommitPoint(committedIndex(), currentTerm())));
         done.run(Status.OK());
       } else {
         readUnlessTooEarly(request, done);
@@ -433,6 +448,7 @@ public final class GuardedNode extends VotingNode {
    */
   private void readUnlessTooEarly(
       ReadIndexRequest request, RpcResponseClosure<ReadIndexResponse> done) {
+    long index = isLeader(false) ? readIndex() : 0;
     super.handleReadIndexRequest(
         request,
         new RpcResponseClosureAdapter<>() {
@@ -444,7 +460,10 @@ public final class GuardedNode extends VotingNode {
               return;
             }
             if (response != null) {
-              done.setResponse(response);
+              done.setResponse(
+                  response.getIndex() < index
+                      ? response.toBuilder().setIndex(index).build()
+                      : response);
             }
             done.run(status);
           }

@@ -16,6 +16,7 @@ import io.replistore.raft.internal.io.jraft.fitness.Successor;
 import io.replistore.raft.internal.io.jraft.timer.RaftTimers;
 import io.replistore.raft.shaded.alipay.sofa.jraft.StateMachine;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.State;
+import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogId;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.PeerId;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.Task;
 import io.replistore.raft.shaded.alipay.sofa.jraft.error.LogEntryCorruptedException;
@@ -90,6 +91,7 @@ public final class JRaftNode implements AutoCloseable {
     heartbeats = new Heartbeats(node, members);
     timers = new RaftTimers(prefix, around.gate, heartbeats);
     crashFailover = new CrashFailover(node, members, timers);
+    node.promises().sendBy(this::promise);
   }
 
   /**
@@ -160,7 +162,7 @@ public final class JRaftNode implements AutoCloseable {
    */
   private static RpcClient clientFor(GuardedNode loaded, Environment around) {
     FailStop.watch(loaded);
-    AppendTracker.install(loaded.ballotBox());
+    AppendTracker.install(loaded);
     around.onLoaded.accept(NodeProgress.of(loaded));
     return around.client;
   }
@@ -302,19 +304,30 @@ public final class JRaftNode implements AutoCloseable {
    */
   void announceCommit(MemberId to, CommitPoint entry) {
     PeerId peer = peerId(to);
-    if (progress().hasMatched(peer)) {
+    boolean hasCommitted =
+        node.promises().isNewest(entry.index(), peer)
+            && progress().hasAcknowledged(peer, entry.index());
+    if (progress().hasMatched(peer) && !hasCommitted) {
       notices.accept(
-          to,
-          AppendEntriesRequest.newBuilder()
-              .setGroupId(members.cluster())
-              .setServerId(node.getServerId().toString())
-              .setPeerId(peer.toString())
-              .setTerm(entry.term())
-              .setPrevLogTerm(entry.term())
-              .setPrevLogIndex(entry.index())
-              .setCommittedIndex(entry.index())
-              .build());
+          to, notice(peer, entry.index(), entry.term()).setCommittedIndex(entry.index()).build());
     }
+  }
+
+  /** A follower that does not know the tag takes this for a heartbeat that commits nothing. */
+  private void promise(PeerId to, LogId entry) {
+    notices.accept(
+        PeerIds.memberAt(to),
+        PromiseTag.addTo(notice(to, entry.getIndex(), entry.getTerm()).setCommittedIndex(0)));
+  }
+
+  private AppendEntriesRequest.Builder notice(PeerId to, long index, long term) {
+    return AppendEntriesRequest.newBuilder()
+        .setGroupId(members.cluster())
+        .setServerId(node.getServerId().toString())
+        .setPeerId(to.toString())
+        .setTerm(term)
+        .setPrevLogTerm(term)
+        .setPrevLogIndex(index);
   }
 
   CommitPoint commitPoint() {

@@ -105,9 +105,9 @@ public final class JRaftPort implements RaftPort {
   }
 
   @Override
-  public long committedIndex() {
+  public long leaderReadIndex() {
     JRaftNode target = node;
-    return target == null ? 0 : target.progress().committedIndex();
+    return target == null ? 0 : target.node().readIndex();
   }
 
   @Override

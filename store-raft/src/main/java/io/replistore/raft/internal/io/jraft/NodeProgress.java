@@ -257,6 +257,13 @@ public record NodeProgress(
   }
 
   /**
+   * Whether the follower {@code peer} has acknowledged the entry at {@code index}. Never blocks.
+   */
+  boolean hasAcknowledged(PeerId peer, long index) {
+    return entriesMissingAt(peer) <= lastIndex() - index;
+  }
+
+  /**
    * Whether a response from the follower {@code peer} can be handled without blocking: no thread is
    * sending to the follower and, unless this is a heartbeat response, the follower has been sent
    * all entries and the apply queue has space for what the response commits.

@@ -51,16 +51,20 @@ final class PairRead {
             .anyMatch(voter -> !voter.equals(leader) && voter.toString().equals(sender));
   }
 
-  /** No heartbeat brings the follower the commit index, so it commits from this response. */
-  static ReadIndexResponse response(CommitPoint commit) {
-    return ReadIndexResponse.newBuilder()
-        .setSuccess(true)
-        .setIndex(commit.index())
-        .setUnknownFields(fieldOf(commit.term()))
-        .build();
+  /**
+   * No heartbeat brings the follower the commit index, so it commits from this response, unless
+   * {@code readIndex} is only promised.
+   */
+  static ReadIndexResponse response(long readIndex, CommitPoint commit) {
+    ReadIndexResponse.Builder response =
+        ReadIndexResponse.newBuilder().setSuccess(true).setIndex(readIndex);
+    if (readIndex <= commit.index()) {
+      response.setUnknownFields(fieldOf(commit.term()));
+    }
+    return response.build();
   }
 
-  /** Empty if the leader has sent heartbeats instead. */
+  /** Empty if the leader has sent heartbeats instead, or has not committed the read index. */
   static Optional<CommitPoint> commitIn(ReadIndexResponse response) {
     long term = termIn(response);
     return term == NO_TERM

@@ -11,7 +11,7 @@ import java.util.function.LongUnaryOperator;
 
 /**
  * Commits a follower's entries when the response to a forwarded write or a read reports them as
- * committed. jraft would wait for a heartbeat or the next entry.
+ * committed, or by an {@link EarlyCommit}. jraft would wait for a heartbeat or the next entry.
  *
  * <p>Only entries that the leader of a term has sent in that term count. By the Log Matching
  * Property, this log equals that leader's up to any of them, and by Leader Completeness, that
@@ -29,6 +29,12 @@ final class ReceivedEntries {
   private final AtomicReference<CommitPoint> reported =
       new AtomicReference<>(new CommitPoint(0, 0));
 
+  /** The entry of the leader's last promise; see {@link EarlyCommit}. */
+  private volatile LogId promised = new LogId();
+
+  /** The end of the last acknowledged append, and the term of its leader. */
+  private volatile LogId acknowledged = new LogId();
+
   ReceivedEntries(LongUnaryOperator termAt, LongSupplier committedIndex, LongConsumer onCommitted) {
     this.termAt = termAt;
     this.committedIndex = committedIndex;
@@ -39,6 +45,26 @@ final class ReceivedEntries {
   void onAccepted(AppendEntriesRequest append) {
     last = new LogId(append.getPrevLogIndex() + append.getEntriesCount(), append.getTerm());
     advanceTo(Objects.requireNonNull(reported.get()));
+    commitEarly(); // The log thread may have acknowledged the entries already.
+  }
+
+  /** The node has synced the entries of an append up to {@code end}, and has acknowledged them. */
+  void onAcknowledged(LogId end) {
+    acknowledged = end;
+    commitEarly();
+  }
+
+  /** The leader has promised {@code entry}. The promise may have overtaken the entry. */
+  void onPromise(LogId entry) {
+    promised = entry;
+    commitEarly();
+  }
+
+  private void commitEarly() {
+    LogId entry = promised;
+    if (EarlyCommit.commits(entry, acknowledged)) {
+      advanceTo(new CommitPoint(entry.getIndex(), entry.getTerm()));
+    }
   }
 
   /** The leader has reported {@code commit} in a response. */

@@ -65,7 +65,7 @@ public final class FakePort implements RaftPort {
   }
 
   @Override
-  public long committedIndex() {
+  public long leaderReadIndex() {
     return committed;
   }
 

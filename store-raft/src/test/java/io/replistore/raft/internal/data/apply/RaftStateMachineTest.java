@@ -17,6 +17,7 @@ import io.replistore.core.internal.store.apply.LogEntry;
 import io.replistore.core.internal.store.apply.StateMachine;
 import io.replistore.core.internal.store.command.Command;
 import io.replistore.core.internal.store.command.RequestId;
+import io.replistore.raft.internal.common.context.AwaitedWrites;
 import io.replistore.raft.internal.common.context.LeaderTracker;
 import io.replistore.raft.internal.common.context.RaftPort;
 import io.replistore.raft.internal.common.wire.CommandCodec;
@@ -48,6 +49,7 @@ class RaftStateMachineTest {
       new RaftStateMachine(
           machine,
           leadership,
+          new AwaitedWrites(),
           Runnable::run,
           new SnapshotReads(Runnable::run),
           new SnapshotCounts(0),

@@ -8,6 +8,7 @@ import io.replistore.api.error.StoreException;
 import io.replistore.core.internal.common.value.Outcome;
 import io.replistore.core.internal.store.apply.LogEntry;
 import io.replistore.core.internal.store.apply.StateMachine;
+import io.replistore.raft.internal.common.context.AwaitedWrites;
 import io.replistore.raft.internal.common.context.LeaderTracker;
 import io.replistore.raft.internal.data.apply.RaftStateMachine;
 import io.replistore.raft.internal.io.disk.Checksums;
@@ -197,6 +198,7 @@ class SnapshotTransfersTest {
     return new RaftStateMachine(
         new FailingDisk(applied),
         new LeaderTracker(MemberId.of("a")),
+        new AwaitedWrites(),
         Runnable::run,
         reads,
         counts,

@@ -72,10 +72,19 @@ class PairReadTest {
   @Test
   void commitIn_onlyAResponseWithTheLeadersTerm_hasOne() throws IOException {
     CommitPoint commit = new CommitPoint(40, TERM);
-    byte[] response = PairRead.response(commit).toByteArray();
+    byte[] response = PairRead.response(40, commit).toByteArray();
     ReadIndexResponse plain = ReadIndexResponse.newBuilder().setSuccess(true).setIndex(40).build();
 
     assertThat(PairRead.commitIn(ReadIndexResponse.parseFrom(response))).contains(commit);
     assertThat(PairRead.commitIn(plain)).isEmpty();
+  }
+
+  /** A follower of any release would commit the index, which may be on the leader alone. */
+  @Test
+  void response_promisedIndex_commitsNothing() {
+    ReadIndexResponse response = PairRead.response(8, new CommitPoint(7, 3));
+
+    assertThat(response.getIndex()).isEqualTo(8);
+    assertThat(PairRead.commitIn(response)).isEmpty();
   }
 }

@@ -1,0 +1,37 @@
+package io.replistore.raft.internal.io.jraft;
+
+import io.replistore.raft.shaded.alipay.sofa.jraft.Status;
+import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogId;
+import io.replistore.raft.shaded.alipay.sofa.jraft.error.RaftError;
+import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequestClosure;
+import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
+import io.replistore.raft.shaded.protobuf.Message;
+
+/**
+ * Forwards the response to an append. For entries that were received before, jraft responds once
+ * the log has been written up to them, and acknowledges them even if that write failed.
+ */
+final class Acknowledgement extends RpcRequestClosure {
+  private final GuardedNode node;
+  private final LogId end;
+  private final RpcRequestClosure done;
+
+  Acknowledgement(GuardedNode node, AppendEntriesRequest append, RpcRequestClosure done) {
+    super(done.getRpcCtx());
+    this.node = node;
+    this.end = new LogId(append.getPrevLogIndex() + append.getEntriesCount(), append.getTerm());
+    this.done = done;
+  }
+
+  @Override
+  public void sendResponse(Message response) {
+    if (!GuardedNode.isConfirmation(response)) {
+      done.sendResponse(response);
+    } else if (node.hasLogFailed()) {
+      done.run(new Status(RaftError.EIO, "The log cannot be written."));
+    } else {
+      done.sendResponse(response);
+      node.received().onAcknowledged(end);
+    }
+  }
+}
