@@ -17,14 +17,11 @@ import java.util.concurrent.atomic.AtomicLong;
  * So each follower that lacks the commit index gets one notice.
  */
 public final class CommitAnnouncer {
-  /** A stream of writes counts as ended after this long without an entry. */
-  static final Duration PAUSE = Duration.ofMillis(2);
-
   /**
-   * An entry that is applied this long after the previous entry is not expected to have a
-   * successor.
+   * Entries that are applied closer together than this form a stream, in which each entry carries
+   * the commit index of its predecessor. Any other entry is announced at once.
    */
-  static final Duration IDLE = Duration.ofMillis(10);
+  static final Duration PAUSE = Duration.ofMillis(2);
 
   private final LeaderTracker leadership;
   private final RaftPort port;
@@ -45,7 +42,7 @@ public final class CommitAnnouncer {
     this.port = port;
     this.members = members;
     this.ticker = ticker;
-    last = new Applied(new CommitPoint(0, 0), 0, ticker.nanos() - IDLE.toNanos());
+    last = new Applied(new CommitPoint(0, 0), 0, ticker.nanos() - PAUSE.toNanos());
   }
 
   /**
@@ -63,7 +60,7 @@ public final class CommitAnnouncer {
     }
     Applied now = new Applied(entry, port.proposedCount(), ticker.nanos());
     last = now;
-    if (now.nanos() - before.nanos() >= IDLE.toNanos()) {
+    if (now.nanos() - before.nanos() >= PAUSE.toNanos()) {
       announce(entry);
     } else {
       awaitPause(now);

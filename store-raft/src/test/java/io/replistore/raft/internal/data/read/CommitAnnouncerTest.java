@@ -66,9 +66,18 @@ class CommitAnnouncerTest {
     proposeAndApply();
     assertThat(port.reported).containsExactly(LEARNER);
 
-    ticker.advance(CommitAnnouncer.IDLE);
+    ticker.advance(CommitAnnouncer.PAUSE);
     proposeAndApply();
     assertThat(port.reported).containsExactly(LEARNER, FOLLOWER, LEARNER);
+  }
+
+  @Test
+  void steadyWritesWithPauses_areEachAnnouncedAtOnce() {
+    for (int i = 1; i <= 5; i++) {
+      proposeAndApply();
+      assertThat(port.reported).hasSize(2 * i);
+      ticker.advance(Duration.ofMillis(4));
+    }
   }
 
   @Test
