@@ -42,6 +42,11 @@ interface Client extends AutoCloseable {
   /** Calls {@code listener} for each change of this key from now on. */
   void watch(byte[] key, Runnable listener) throws Exception;
 
+  /** Like {@link #watch}, for the only watcher of this client, which every system supports. */
+  default void watchAlone(byte[] key, Runnable listener) throws Exception {
+    watch(key, listener);
+  }
+
   /** Grants a lease of an hour. */
   long grant() throws Exception;
 

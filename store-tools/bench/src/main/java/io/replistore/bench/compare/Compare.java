@@ -38,8 +38,8 @@ import java.util.stream.Collectors;
  * <p>{@code LOW_RATE} and {@code ROLLING_RESTART} take {@code systems=} in the same way, except
  * {@code CLIENT}, and with their prefix {@code turns=9}. Their ratios compare the first system with
  * the others. Further options: {@code LOW_RATE.warmUp=2000}, the number of back-to-back puts;
- * {@code LOW_RATE.time=4000}; {@code LOW_RATE.tls=false,true}; {@code ROLLING_RESTART.rate=20}, the
- * puts/s of each caller.
+ * {@code LOW_RATE.rate=50}; {@code LOW_RATE.time=4000}; {@code LOW_RATE.tls=false,true}; {@code
+ * ROLLING_RESTART.rate=20}, the puts/s of each caller.
  *
  * <p>The other tables also take only options with their prefix: {@code TTL_KEYS.keys=3000000},
  * {@code TTL_KEYS.rounds=5}, {@code TTL_EXPIRY.keys=3000000}, {@code TTL_EXPIRY.after=400000} and
@@ -130,7 +130,10 @@ public final class Compare {
                 .toList();
         LowRateTable table =
             new LowRateTable(
-                own(word, "warmUp", 2_000), own(word, "turns", 9), own(word, "time", 4_000));
+                own(word, "warmUp", 2_000),
+                own(word, "rate", 50),
+                own(word, "turns", 9),
+                own(word, "time", 4_000));
         save(word, table.measure(systemsExceptClient(word), tls, deployments.link()));
       }
       case RollingRestartTable.NAME -> {

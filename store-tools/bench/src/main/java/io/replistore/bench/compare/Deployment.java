@@ -20,6 +20,9 @@ final class Deployment implements AutoCloseable {
   /** The system property that names a directory with the jars of an earlier release. */
   static final String BASELINE = "bench.baseline";
 
+  /** A rate that one blocking caller reaches in every system, also with network delay. */
+  private static final int WRITER_PUTS_PER_SECOND = 250;
+
   private static final int SIZE = 3;
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -183,6 +186,19 @@ final class Deployment implements AutoCloseable {
 
   /** Runs the callers of {@code row}; empty if that is unsupported. */
   Optional<Sample> measure(Scenario.Row row, long millis) throws Exception {
+    if (!row.isBesideWriter()) {
+      return measureCallers(row, millis);
+    }
+    ChildProcess writer = otherFollower();
+    Command.START_PUTS.query(writer, WRITER_PUTS_PER_SECOND);
+    try {
+      return measureCallers(row, millis);
+    } finally {
+      Command.STOP_PUTS.query(writer, "");
+    }
+  }
+
+  private Optional<Sample> measureCallers(Scenario.Row row, long millis) throws Exception {
     loadMillis += millis;
     Run run = new Run(row.workload(), row.callers(), Instance.SHAPE);
     List<ChildProcess> callers = row.isEverywhere() ? instances : List.of(follower());

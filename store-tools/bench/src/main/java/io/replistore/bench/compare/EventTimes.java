@@ -13,7 +13,7 @@ final class EventTimes {
   private final BlockingQueue<Long> times = new LinkedBlockingQueue<>();
 
   EventTimes(Stage stage) throws Exception {
-    stage.client().watch(stage.listedKey(), () -> times.add(System.nanoTime()));
+    stage.client().watchAlone(stage.listedKey(), () -> times.add(System.nanoTime()));
   }
 
   void clear() {

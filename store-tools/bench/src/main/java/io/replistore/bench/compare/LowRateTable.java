@@ -12,16 +12,15 @@ import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /**
- * The CPU time and latency of puts by one caller on a follower, at 50 requests/s.
+ * The CPU time and latency of puts by one caller on a follower, at a fixed rate.
  *
  * @param warmUpPuts how many back-to-back puts each system gets first. A fixed time would leave the
  *     slower system with less compiled code
  * @param millis the length of each turn
  */
-record LowRateTable(long warmUpPuts, long turns, long millis) {
+record LowRateTable(long warmUpPuts, long perSecond, long turns, long millis) {
   static final String NAME = "LOW_RATE";
 
-  private static final int PER_SECOND = 50;
   private static final long WARM_UP_STEP_MILLIS = 200;
 
   /** Measures with each of the {@code tls} settings, and returns the tables in Markdown. */
@@ -39,9 +38,7 @@ record LowRateTable(long warmUpPuts, long turns, long millis) {
         String prefix = hasTls ? "TLS, " : "plaintext, ";
         results.take(turns, prefix, running, this::cost);
         // Watchers come last, so that no system's CPU time includes one.
-        Map<Kind, Deployment> embedded = new EnumMap<>(running);
-        embedded.keySet().removeIf(kind -> !kind.isEmbedded());
-        results.take(turns, prefix, embedded, this::watchDelay);
+        results.take(turns, prefix, running, this::watchDelay);
       } finally {
         for (Deployment deployment : running.values()) {
           deployment.close();
@@ -60,7 +57,7 @@ record LowRateTable(long warmUpPuts, long turns, long millis) {
   private Map<String, Double> cost(Deployment deployment) throws Exception {
     ChildProcess caller = deployment.follower();
     List<Activity> before = deployment.activities();
-    put(caller, PER_SECOND, millis);
+    put(caller, perSecond, millis);
     List<Activity> after = deployment.activities();
     List<Call> calls = successfulCalls(caller);
     double cpuNanos = Activity.growth(before, after, Activity.Counters::cpuNanos);
@@ -77,7 +74,7 @@ record LowRateTable(long warmUpPuts, long turns, long millis) {
     ChildProcess caller = deployment.follower();
     ChildProcess watcher = deployment.otherFollower();
     Command.WATCH.query(watcher, "");
-    put(caller, PER_SECOND, millis);
+    put(caller, perSecond, millis);
     List<Call> calls = successfulCalls(caller);
     long[] seen = Command.EVENTS.query(watcher, calls.size(), long[].class);
     return percentiles(
@@ -85,7 +82,7 @@ record LowRateTable(long warmUpPuts, long turns, long millis) {
         IntStream.range(0, seen.length).mapToDouble(i -> (seen[i] - calls.get(i).begin()) / 1e6));
   }
 
-  private static void put(ChildProcess caller, int perSecond, long millis) throws Exception {
+  private static void put(ChildProcess caller, long perSecond, long millis) throws Exception {
     Command.START_PUTS.query(caller, perSecond);
     Thread.sleep(millis);
     Command.STOP_PUTS.query(caller, "");

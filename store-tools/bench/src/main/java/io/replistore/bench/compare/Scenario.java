@@ -14,15 +14,32 @@ enum Scenario {
   QUEUE_WORKERS,
   TTL_PUTS;
 
-  /** {@code callers} counts those of one instance. */
-  record Row(Workload workload, int callers, boolean isEverywhere) {
-    String title() {
-      return workload.title() + ", " + (isEverywhere ? "3 x " : "") + callers;
+  /**
+   * One measurement.
+   *
+   * @param callers those of one instance
+   * @param isBesideWriter whether the other follower writes meanwhile, at a fixed rate
+   */
+  record Row(Workload workload, int callers, boolean isEverywhere, boolean isBesideWriter) {
+    Row(Workload workload, int callers, boolean isEverywhere) {
+      this(workload, callers, isEverywhere, false);
     }
 
-    /** Its name in an option, such as {@code PUT:64} or {@code PUT:3x1}. */
+    String title() {
+      return workload.title()
+          + ", "
+          + (isEverywhere ? "3 x " : "")
+          + callers
+          + (isBesideWriter ? ", beside a writer" : "");
+    }
+
+    /** Its name in an option, such as {@code PUT:64}, {@code PUT:3x1} or {@code GET:1+WRITER}. */
     String name() {
-      return workload + ":" + (isEverywhere ? "3x" : "") + callers;
+      return workload
+          + ":"
+          + (isEverywhere ? "3x" : "")
+          + callers
+          + (isBesideWriter ? "+WRITER" : "");
     }
   }
 
@@ -57,6 +74,7 @@ enum Scenario {
               new Row(Workload.PUT, 1, false),
               new Row(Workload.PUT, 64, false),
               new Row(Workload.GET, 1, false),
+              new Row(Workload.GET, 1, false, true),
               new Row(Workload.LIST, 1, false),
               new Row(Workload.LOCK, 1, false),
               new Row(Workload.SHARED_LOCK, 8, false),

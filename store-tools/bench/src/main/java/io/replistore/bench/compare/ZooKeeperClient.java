@@ -20,9 +20,11 @@ import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 import org.apache.curator.framework.recipes.queue.SimpleDistributedQueue;
 import org.apache.curator.retry.ExponentialBackoffRetry;
 import org.apache.curator.retry.RetryForever;
+import org.apache.zookeeper.AddWatchMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.NoNodeException;
 import org.apache.zookeeper.Op;
+import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.client.ZKClientConfig;
 
 /**
@@ -179,6 +181,22 @@ final class ZooKeeperClient implements Client {
   @Override
   public void watch(byte[] key, Runnable listener) {
     throw new UnsupportedOperationException("watch");
+  }
+
+  @Override
+  public void watchAlone(byte[] key, Runnable listener) throws Exception {
+    Watcher watcher =
+        event -> {
+          if (event.getType() == Watcher.Event.EventType.NodeDataChanged) {
+            listener.run();
+          }
+        };
+    client
+        .watchers()
+        .add()
+        .withMode(AddWatchMode.PERSISTENT)
+        .usingWatcher(watcher)
+        .forPath(path(key));
   }
 
   @Override
