@@ -132,10 +132,20 @@ final class ForwardQueue {
     }
   }
 
-  /** A command for the presumed {@code leader}, whose response is useless after the deadline. */
+  /**
+   * A command for the presumed {@code leader}, whose response is useless after the deadline.
+   *
+   * @param mayEndEarly whether the caller may get its outcome before the leader has applied the
+   *     command
+   */
   @SuppressWarnings("ArrayRecordComponent") // never compared
   record Forwarded(
-      MemberId leader, RequestId id, byte[] command, Deadline deadline, Listener listener)
+      MemberId leader,
+      RequestId id,
+      boolean mayEndEarly,
+      byte[] command,
+      Deadline deadline,
+      Listener listener)
       implements Batcher.Item<Forwarded> {
     @Override
     public int length() {
@@ -177,28 +187,28 @@ final class ForwardQueue {
 
   private void send(List<Forwarded> batch, Batcher.InFlightBatch inFlight) {
     Forwarded first = batch.get(0);
-    Single single = batch.size() == 1 ? new Single(first, inFlight) : null;
+    Single single = batch.size() == 1 && first.mayEndEarly ? new Single(first, inFlight) : null;
+    long sentAt = timing.ticker().nanos();
+    CompletableFuture<RpcCodec.Response> call = call(batch);
     if (single != null) {
       awaited.add(first.id, single);
     }
-    long sentAt = timing.ticker().nanos();
     CompletableFuture<?> unused =
-        call(batch)
-            .whenComplete(
-                (response, error) -> {
-                  CommitPoint commit = null;
-                  if (response instanceof RpcCodec.Response.Done done) {
-                    rtt.onResponse(first.leader, sentAt);
-                    commit = done.commit();
-                  }
-                  if (single == null || single.isFirst()) {
-                    inFlight.expect(response instanceof RpcCodec.Response.Done ? batch.size() : 0);
-                    end(inFlight, () -> reported(batch, response, error));
-                  }
-                  if (commit != null) {
-                    port.commit(commit);
-                  }
-                });
+        call.whenComplete(
+            (response, error) -> {
+              CommitPoint commit = null;
+              if (response instanceof RpcCodec.Response.Done done) {
+                rtt.onResponse(first.leader, sentAt);
+                commit = done.commit();
+              }
+              if (single == null || single.isFirst()) {
+                inFlight.expect(response instanceof RpcCodec.Response.Done ? batch.size() : 0);
+                end(inFlight, () -> reported(batch, response, error));
+              }
+              if (commit != null) {
+                port.commit(commit);
+              }
+            });
   }
 
   /**

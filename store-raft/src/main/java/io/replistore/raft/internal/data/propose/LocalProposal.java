@@ -117,11 +117,18 @@ final class LocalProposal extends PendingProposal {
       proposer
           .forwards()
           .add(
-              new ForwardQueue.Forwarded(leader, requestId, bytes, deadline(), next),
+              new ForwardQueue.Forwarded(leader, requestId, mayEndEarly(), bytes, deadline(), next),
               mayBeAppended);
     }
     // The leader may have changed between reading the view and setting this attempt.
     onLeadership(leadership.view());
+  }
+
+  /**
+   * A leader whose apply lags renews leases from its heap, so it must have applied a revocation.
+   */
+  private boolean mayEndEarly() {
+    return command.unconditional().kind() != Command.Kind.LEASE_REVOKE;
   }
 
   /**

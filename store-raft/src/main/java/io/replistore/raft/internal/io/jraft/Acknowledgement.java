@@ -31,7 +31,8 @@ final class Acknowledgement extends RpcRequestClosure {
       done.run(new Status(RaftError.EIO, "The log cannot be written."));
     } else {
       done.sendResponse(response);
-      node.received().onAcknowledged(end);
+      node.heldPromise().onAcknowledged(end);
+      node.received().commitEarly(node.heldPromise().use());
     }
   }
 }

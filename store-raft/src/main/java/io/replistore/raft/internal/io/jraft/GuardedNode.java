@@ -50,6 +50,7 @@ public final class GuardedNode extends VotingNode {
   private final AppendBackpressure backpressure =
       new AppendBackpressure(this::logManager, this::evictEntriesIfNothingToApply);
   private final Promises promises = new Promises();
+  private final HeldPromise heldPromise;
   private final LeaderLease lease;
   private final ThreadFailures failures = ThreadFailures.current();
   private final AdaptiveElectionTimeout electionTimeout;
@@ -77,6 +78,7 @@ public final class GuardedNode extends VotingNode {
     this.guard = guard;
     this.lease = lease;
     this.electionTimeout = electionTimeout;
+    this.heldPromise = new HeldPromise(electionTimeout::now, electionTimeout::heartbeatInterval);
 
     // The thread that detects the change must not block on the node's lock.
     electionTimeout.whenChanged(
@@ -198,7 +200,8 @@ public final class GuardedNode extends VotingNode {
   public @Nullable Message handleAppendEntriesRequest(
       AppendEntriesRequest request, RpcRequestClosure done) {
     if (PromiseTag.isOn(request)) {
-      received.onPromise(new LogId(request.getPrevLogIndex(), request.getTerm()));
+      heldPromise.onPromise(new LogId(request.getPrevLogIndex(), request.getTerm()));
+      received.commitEarly(heldPromise.use());
       return PromiseTag.UNSENT_RESPONSE;
     }
     if (history.isPresent() && !history.get().admits(request)) {
@@ -226,7 +229,7 @@ public final class GuardedNode extends VotingNode {
             && isConfirmation(response)
             && backpressure.wouldRejectResend(request)
         ? AppendBackpressure.busy()
-        : PromiseTag.addTo(fitness().addOwn(response));
+        : PromiseTag.addTo(fitness().addOwn(response), heldPromise.declineIfStuck());
   }
 
   /** Returns the rejection, or null if {@code done} gets the response. */
@@ -305,6 +308,10 @@ public final class GuardedNode extends VotingNode {
     return received;
   }
 
+  HeldPromise heldPromise() {
+    return heldPromise;
+  }
+
   public Promises promises() {
     return promises;
   }
@@ -324,7 +331,7 @@ public final class GuardedNode extends VotingNode {
 
   @Override
   protected void onLeaderSynced(long index) {
-    promises.onSynced(index);
+    promises.onSynced(index, committedIndex());
   }
 
   /**
@@ -332,7 +339,8 @@ public final class GuardedNode extends VotingNode {
    * that the leader answers from its own state must first have applied this index.
    */
   long readIndex() {
-    return Math.max(committedIndex(), promises.newestIndex(currentTerm()));
+    long promised = promises.newestIndex(currentTerm()); // First, because a commit ends a promise.
+    return Math.max(promised, committedIndex());
   }
 
   static boolean isConfirmation(Message reply) {

@@ -91,7 +91,7 @@ public final class JRaftNode implements AutoCloseable {
     heartbeats = new Heartbeats(node, members);
     timers = new RaftTimers(prefix, around.gate, heartbeats);
     crashFailover = new CrashFailover(node, members, timers);
-    node.promises().sendBy(this::promise);
+    node.promises().sendTo(new PromisedFollowers());
   }
 
   /**
@@ -305,19 +305,27 @@ public final class JRaftNode implements AutoCloseable {
   void announceCommit(MemberId to, CommitPoint entry) {
     PeerId peer = peerId(to);
     boolean hasCommitted =
-        node.promises().isNewest(entry.index(), peer)
-            && progress().hasAcknowledged(peer, entry.index());
+        progress().acknowledgedIndex(peer) >= entry.index()
+            && node.promises().wasSent(new LogId(entry.index(), entry.term()), peer);
     if (progress().hasMatched(peer) && !hasCommitted) {
       notices.accept(
           to, notice(peer, entry.index(), entry.term()).setCommittedIndex(entry.index()).build());
     }
   }
 
-  /** A follower that does not know the tag takes this for a heartbeat that commits nothing. */
-  private void promise(PeerId to, LogId entry) {
-    notices.accept(
-        PeerIds.memberAt(to),
-        PromiseTag.addTo(notice(to, entry.getIndex(), entry.getTerm()).setCommittedIndex(0)));
+  private final class PromisedFollowers implements Promises.Followers {
+    @Override
+    public long acknowledgedIndex(PeerId follower) {
+      return NodeProgress.of(node).acknowledgedIndex(follower);
+    }
+
+    /** A follower that does not know the tag takes this for a heartbeat that commits nothing. */
+    @Override
+    public void promise(PeerId to, LogId entry) {
+      notices.accept(
+          PeerIds.memberAt(to),
+          PromiseTag.addTo(notice(to, entry.getIndex(), entry.getTerm()).setCommittedIndex(0)));
+    }
   }
 
   private AppendEntriesRequest.Builder notice(PeerId to, long index, long term) {

@@ -256,11 +256,11 @@ public record NodeProgress(
     return replicator != null && Replicator.of(replicator).hasSucceeded();
   }
 
-  /**
-   * Whether the follower {@code peer} has acknowledged the entry at {@code index}. Never blocks.
-   */
-  boolean hasAcknowledged(PeerId peer, long index) {
-    return entriesMissingAt(peer) <= lastIndex() - index;
+  /** The last entry that the follower {@code peer} has acknowledged; 0 if unknown. Never blocks. */
+  long acknowledgedIndex(PeerId peer) {
+    ThreadId replicator = replicators.getReplicator(peer);
+    boolean isKnown = replicator != null && Replicator.of(replicator).hasSucceeded();
+    return isKnown ? Math.max(0, Replicator.getNextIndexUnsafe(replicator) - 1) : 0;
   }
 
   /**
@@ -300,9 +300,7 @@ public record NodeProgress(
    * thread that is sending entries to that peer.
    */
   long entriesMissingAt(PeerId peer) {
-    ThreadId replicator = replicators.getReplicator(peer);
-    boolean isKnown = replicator != null && Replicator.of(replicator).hasSucceeded();
-    long next = isKnown ? Replicator.getNextIndexUnsafe(replicator) : 0;
-    return Math.max(0, log.getLastLogIndex() - Math.max(0, next - 1));
+    long acknowledged = acknowledgedIndex(peer);
+    return Math.max(0, log.getLastLogIndex() - acknowledged);
   }
 }

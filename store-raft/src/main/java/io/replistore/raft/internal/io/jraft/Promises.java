@@ -6,36 +6,46 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogId;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.PeerId;
 import io.replistore.raft.shaded.protobuf.Message;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
-import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The leader's side of an {@link EarlyCommit}: holds each promise until the leader has synced its
- * entry, and remembers the newest one for reads. Thread-safe.
+ * entry, and then remembers the promise for reads until it is committed or declined. Thread-safe.
  */
 public final class Promises {
-  private static final Promise NONE = new Promise(new LogId(), List.of());
-
   /** The members whose last response to a heartbeat has offered to take promises. */
   private final Set<MemberId> takers = ConcurrentHashMap.newKeySet();
 
   @GuardedBy("this")
-  private final Queue<Promise> unsynced = new ArrayDeque<>();
+  private final Deque<Promise> unsynced = new ArrayDeque<>();
 
-  private volatile Promise newest = NONE;
-  private volatile BiConsumer<PeerId, LogId> sender = (follower, entry) -> {};
+  /** In the order of the log. Committed ones are removed when the next one is sent. */
+  @GuardedBy("this")
+  private final Deque<Promise> sent = new ArrayDeque<>();
 
-  private record Promise(LogId entry, List<PeerId> followers) {}
+  /** The last entry of {@link #sent}, for readers that take no lock. */
+  private volatile LogId newest = new LogId();
+
+  private volatile @Nullable Followers followers;
+
+  private record Promise(LogId entry, PeerId follower) {}
+
+  /** The leader's connections. No call blocks. */
+  interface Followers {
+    long acknowledgedIndex(PeerId follower);
+
+    void promise(PeerId follower, LogId entry);
+  }
 
   Promises() {}
 
-  /** {@code send} must not block. */
-  void sendBy(BiConsumer<PeerId, LogId> send) {
-    sender = send;
+  void sendTo(Followers connected) {
+    followers = connected;
   }
 
   /** Called with each response to a heartbeat of this leader. */
@@ -44,38 +54,56 @@ public final class Promises {
       takers.add(from);
     } else {
       takers.remove(from);
+      PromiseTag.declinedIn(response).ifPresent(declined -> onDeclined(from, declined));
     }
   }
 
-  /** The leader is appending {@code entry}, which the rule lets it promise to {@code followers}. */
-  synchronized void onAppend(LogId entry, List<PeerId> followers) {
-    List<PeerId> taking =
-        followers.stream().filter(peer -> takers.contains(PeerIds.memberAt(peer))).toList();
-    if (!taking.isEmpty()) {
-      unsynced.add(new Promise(entry, taking));
-    }
+  private synchronized void onDeclined(MemberId from, HeldPromise.Declined declined) {
+    sent.removeIf(
+        promise ->
+            declined.covers(promise.entry()) && PeerIds.memberAt(promise.follower()).equals(from));
+    newest = sent.isEmpty() ? new LogId() : sent.getLast().entry();
+  }
+
+  /** The leader is appending {@code entry}, which the rule lets it promise to {@code voters}. */
+  synchronized void onAppend(LogId entry, List<PeerId> voters) {
+    voters.forEach(voter -> unsynced.add(new Promise(entry, voter)));
   }
 
   /** The leader has synced its log up to {@code index}. */
-  void onSynced(long index) {
-    for (Promise due = next(index); due != null; due = next(index)) {
-      for (PeerId follower : due.followers()) {
-        sender.accept(follower, due.entry());
+  void onSynced(long index, long committedIndex) {
+    Followers connected = followers;
+    if (connected != null) {
+      for (Promise due : takeDue(index, committedIndex, connected)) {
+        connected.promise(due.follower(), due.entry());
       }
     }
   }
 
   /** Reads must cover a promise before any follower can have it. */
-  private synchronized @Nullable Promise next(long syncedIndex) {
-    Promise first = unsynced.peek();
-    if (first == null || first.entry().getIndex() > syncedIndex) {
-      return null;
+  private synchronized List<Promise> takeDue(
+      long syncedIndex, long committedIndex, Followers connected) {
+    List<Promise> due = new ArrayList<>();
+    while (!unsynced.isEmpty() && unsynced.getFirst().entry().getIndex() <= syncedIndex) {
+      Promise promise = unsynced.removeFirst();
+      // A follower that is down or far behind could neither use the promise nor decline it.
+      if (takers.contains(PeerIds.memberAt(promise.follower()))
+          && connected.acknowledgedIndex(promise.follower()) >= committedIndex - 1) {
+        due.add(promise);
+      }
     }
-    newest = first;
-    return unsynced.remove();
+    if (!due.isEmpty()) {
+      sent.removeIf(promise -> promise.entry().getIndex() <= committedIndex);
+      sent.addAll(due);
+      newest = sent.getLast().entry();
+    }
+    return due;
   }
 
-  /** The next leader may put other entries at these indexes. */
+  /**
+   * The next leader may put other entries at these indexes. The promises that were sent still bind
+   * a read that this leader is serving.
+   */
   synchronized void onStepDown() {
     unsynced.clear();
   }
@@ -84,13 +112,12 @@ public final class Promises {
    * The newest index that a follower may have committed by a promise of {@code term}; 0 if none.
    */
   long newestIndex(long term) {
-    LogId entry = newest.entry();
+    LogId entry = newest;
     return entry.getTerm() == term ? entry.getIndex() : 0;
   }
 
-  /** Whether the newest promise is for the entry at {@code index}, and went to {@code follower}. */
-  boolean isNewest(long index, PeerId follower) {
-    Promise promise = newest;
-    return promise.entry().getIndex() == index && promise.followers().contains(follower);
+  /** Whether {@code follower} has a promise for {@code entry}. */
+  synchronized boolean wasSent(LogId entry, PeerId follower) {
+    return sent.contains(new Promise(entry, follower));
   }
 }

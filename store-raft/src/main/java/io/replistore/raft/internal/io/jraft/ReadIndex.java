@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.core.internal.common.threads.Tasks;
 import io.replistore.raft.internal.common.context.RaftPort.ReadListener;
 import io.replistore.raft.shaded.alipay.sofa.jraft.Status;
+import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogId;
 import io.replistore.raft.shaded.alipay.sofa.jraft.error.LogEntryCorruptedException;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexRequest;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexResponse;
@@ -62,7 +63,11 @@ final class ReadIndex {
 
   /** Requests a read index only for {@link HistoryGuard} to check. Never blocks. */
   private void checkLeader() {
-    if (isCheckingLeader.compareAndSet(false, true)) {
+    // After an early commit, this member is ahead of its leader for a moment.
+    LogId early = node.heldPromise().used();
+    boolean isExplained =
+        early.getTerm() == node.currentTerm() && early.getIndex() >= progress.committedIndex();
+    if (!isExplained && isCheckingLeader.compareAndSet(false, true)) {
       queryLater(new Question(index -> isCheckingLeader.set(false)));
     }
   }

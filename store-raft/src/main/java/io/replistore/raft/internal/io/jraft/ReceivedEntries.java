@@ -29,12 +29,6 @@ final class ReceivedEntries {
   private final AtomicReference<CommitPoint> reported =
       new AtomicReference<>(new CommitPoint(0, 0));
 
-  /** The entry of the leader's last promise; see {@link EarlyCommit}. */
-  private volatile LogId promised = new LogId();
-
-  /** The end of the last acknowledged append, and the term of its leader. */
-  private volatile LogId acknowledged = new LogId();
-
   ReceivedEntries(LongUnaryOperator termAt, LongSupplier committedIndex, LongConsumer onCommitted) {
     this.termAt = termAt;
     this.committedIndex = committedIndex;
@@ -45,25 +39,12 @@ final class ReceivedEntries {
   void onAccepted(AppendEntriesRequest append) {
     last = new LogId(append.getPrevLogIndex() + append.getEntriesCount(), append.getTerm());
     advanceTo(Objects.requireNonNull(reported.get()));
-    commitEarly(); // The log thread may have acknowledged the entries already.
   }
 
-  /** The node has synced the entries of an append up to {@code end}, and has acknowledged them. */
-  void onAcknowledged(LogId end) {
-    acknowledged = end;
-    commitEarly();
-  }
-
-  /** The leader has promised {@code entry}. The promise may have overtaken the entry. */
-  void onPromise(LogId entry) {
-    promised = entry;
-    commitEarly();
-  }
-
-  private void commitEarly() {
-    LogId entry = promised;
-    if (EarlyCommit.commits(entry, acknowledged)) {
-      advanceTo(new CommitPoint(entry.getIndex(), entry.getTerm()));
+  /** This follower has acknowledged {@code entry}, which the leader has promised. */
+  void commitEarly(LogId entry) {
+    if (entry.getIndex() > committedIndex.getAsLong()) {
+      commit(new CommitPoint(entry.getIndex(), entry.getTerm()));
     }
   }
 
