@@ -1,6 +1,6 @@
 # shellcheck shell=bash disable=SC2154 # .ci/run sets the variables of the run
-# The optional test dependencies: a browser for the console, third-party etcd clients, promtool, and
-# the Kubernetes API server, which uses members as its etcd.
+# The optional test dependencies: a browser for the console, third-party etcd clients, promtool, a
+# model checker, and the Kubernetes API server, which uses members as its etcd.
 
 programs=$scratch/programs
 mkdir "$programs"
@@ -62,6 +62,11 @@ install_programs() {
   program 'etcd, for migrations' etcd --version -- unpack etcd-server
   program 'promtool, for the alert rules' promtool --version -- eval 'unpack promtool || unpack prometheus'
   install_etcd
+}
+
+install_model_checker() {
+  program 'a C compiler, for Spin' command -v cc
+  program Spin spin -V -- debian spin
 }
 
 install_third_party_programs() {

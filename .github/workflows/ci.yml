@@ -18,7 +18,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        job: [lint, jdk17, third-party, boot4, compatibility, upgrades, planted-bugs, reproducible, stress, soak, windows, jdk25]
+        job: [lint, jdk17, third-party, boot4, compatibility, upgrades, planted-bugs, model, reproducible, stress, soak, windows, jdk25]
     runs-on: ubuntu-latest
     timeout-minutes: 90
     # .ci/run installs Debian's packages, and the disk tests mount loop devices.

@@ -103,6 +103,25 @@ class RunScriptIT {
   }
 
   @Test
+  void model_checkFails_fails() throws Exception {
+    repository.write(".ci/lib/programs.sh", "install_model_checker() { :; }");
+    repository.stub(".ci/model", "exit $CHECK");
+
+    assertThat(repository.run("CHECK=0 .ci/run --strict model")).endsWith("exit 0");
+    assertThat(repository.run("CHECK=1 .ci/run model"))
+        .contains("model: FAILED")
+        .endsWith("exit 1");
+  }
+
+  @Test
+  void model_checkerIsMissing_failsOnlyIfStrict() throws Exception {
+    repository.write(".ci/lib/programs.sh", "install_model_checker() { missing 'no Spin'; }");
+
+    assertThat(repository.run(".ci/run model")).contains("model: no Spin").endsWith("exit 0");
+    assertThat(repository.run(".ci/run --strict model")).endsWith("exit 1");
+  }
+
+  @Test
   void run_buildFails_fails() throws Exception {
     assertThat(repository.run("BUILD=false .ci/run")).contains("jdk17: FAILED").endsWith("exit 1");
   }

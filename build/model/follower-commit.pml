@@ -1,0 +1,399 @@
+/*
+ * Raft with followers that commit on the leader's promise. README.md explains the abstractions.
+ *
+ * Parameters:
+ *   OLD, NEW   the voters before and after the change of membership, one bit for each member
+ *   TERMS      the number of leaders, at most 4; member 0 is the first
+ *   LENGTH     the number of entries in a log, at most 4
+ *   INSTANT    followers sync an entry in the step that receives it, which saves states
+ *   CHECKED    the invariants; the default is all
+ * Every other name in an #if is a weakening of the rule.
+ */
+
+#define AGREEMENT 1
+#define DURABILITY 2
+#define LEADER_COMPLETENESS 4
+#define ROUND_READ 8
+#define PAIR_READ 16
+#define LEASE_READ 32
+#ifndef CHECKED
+#define CHECKED 63
+#endif
+#ifndef INSTANT
+#define INSTANT 0
+#endif
+#define Check(invariant, holds) assert(!(CHECKED & invariant) || (holds))
+
+#define Max(a, b) ((a) > (b) -> (a) : (b))
+
+/* Sets of members. */
+#if (OLD | NEW) < 8
+#define MEMBERS 3
+#else
+#define MEMBERS 4
+#endif
+#define In(m, set) ((set) >> (m) & 1)
+#define Size(set) (In(0, set) + In(1, set) + In(2, set) + In(3, set))
+#define Each(m) for (m : 0 .. MEMBERS - 1)
+
+/* Configurations. */
+#define BEFORE 0
+#define JOINT 1
+#define AFTER 2
+#define Voters(c) (c == BEFORE -> OLD : (c == JOINT -> OLD | NEW : NEW))
+#define Peers(c) (c == BEFORE -> OLD : NEW) /* jraft's heartbeat round counts only these. */
+#define IsMajority(set, of) (2 * Size(set & of) > Size(of))
+#define IsQuorum(set, c) ((c == AFTER || IsMajority(set, OLD)) && (c == BEFORE || IsMajority(set, NEW)))
+
+/*
+ * A log is an int with 5 bits for each entry: its term, and the configuration at its append. An
+ * entry with another configuration than its predecessor changes the membership; the others are
+ * writes, or the first entry of a leader. Index 0 stands for a history that member 0 has committed.
+ */
+#define Entry(t, c, i) (((t) << 2 | (c)) << 5 * ((i) - 1))
+#define At(l, i) ((l) << 5 >> 5 * (i) & 31)
+#define TermAt(l, i) (At(l, i) >> 2)
+#define ConfigAt(l, i) (At(l, i) & 3)
+#define Length(l) (((l) > 0) + ((l) >> 5 > 0) + ((l) >> 10 > 0) + ((l) >> 15 > 0))
+#define Config(l) ConfigAt(l, Length(l))
+#define Prefix(l, i) ((l) & (1 << 5 * (i)) - 1)
+#define Match(a, b, i) (Prefix(a, i) == Prefix(b, i))
+#define Extends(a, b) (Prefix(a, Length(b)) == (b))
+#define Recency(l) (TermAt(l, Length(l)) * 8 + Length(l))
+
+/* Blocks until the condition holds for an index or a term, and then picks any such one. */
+#define Pick(i, Holds) if :: Holds(1) -> i = 1 :: Holds(2) -> i = 2 :: Holds(3) -> i = 3 :: Holds(4) -> i = 4 fi
+
+/* The members. A term is durable, and a disk holds a prefix of the log. */
+byte term[MEMBERS] = 1;
+int log[MEMBERS];
+int disk[MEMBERS];
+
+/* The leader of a term, and the term's messages, which can arrive at any later time or never. */
+typedef Term {
+  int sent;            /* The leader's log. */
+  byte leader;
+  bool isLeading;
+  byte commitIndex;
+  byte promised;
+  byte notified;       /* Notices exist for the entries up to here that the leader may promise. */
+  byte acked[MEMBERS]; /* For the leader itself, what it has synced. */
+  byte asked[MEMBERS]  /* Of a member that has left the term, what its last read must see. */
+}
+Term terms[TERMS + 1];
+byte newestTerm = 1;
+
+/* For the invariants: the longest log that any member has committed, and so may have exposed. */
+int committed;
+
+/* Temporaries of a single step. */
+hidden int entries;
+hidden byte f, k, t, u, set, config;
+
+/* The rule, for entry i of the leader of term t, and follower f. */
+
+#if PROMISE_BEFORE_SYNC
+#define LeaderHasSynced(t, i) (i <= Length(terms[t].sent))
+#else
+#define LeaderHasSynced(t, i) (i <= terms[t].acked[terms[t].leader])
+#endif
+
+#if PROMISE_EARLIER_TERM
+#define IsOwnEntry(t, i) true
+#else
+#define IsOwnEntry(t, i) (TermAt(terms[t].sent, i) == t)
+#endif
+
+#if PROMISE_AMONG_FOUR
+#define IsSmall(t, voters) (Size(voters) <= 4 && In(terms[t].leader, voters))
+#elif PROMISE_AS_NON_VOTER
+#define IsSmall(t, voters) (Size(voters) <= 3)
+#else
+#define IsSmall(t, voters) (Size(voters) <= 3 && In(terms[t].leader, voters))
+#endif
+
+#if PROMISE_WHILE_JOINT
+#define Allows(t, c) (c == BEFORE -> IsSmall(t, OLD) : IsSmall(t, NEW))
+#else
+#define Allows(t, c) (c == BEFORE && IsSmall(t, OLD) || c == AFTER && IsSmall(t, NEW))
+#endif
+
+#define MayPromise(t, i) (LeaderHasSynced(t, i) && IsOwnEntry(t, i) && Allows(t, ConfigAt(terms[t].sent, i)))
+
+#if NOTICE_TO_LEARNER
+#define IsVoter(f, t, i) true
+#else
+#define IsVoter(f, t, i) In(f, Peers(ConfigAt(terms[t].sent, i)))
+#endif
+
+#define HasNotice(f, t, i) (i <= terms[t].notified && f != terms[t].leader && MayPromise(t, i) && IsVoter(f, t, i))
+
+#if COMMIT_BEFORE_SYNC
+#define HasAcked(f, t, i) (term[f] == t && Match(log[f], terms[t].sent, i))
+#elif COMMIT_IN_ANY_TERM
+#define HasAcked(f, t, i) (f != terms[term[f]].leader && i <= terms[term[f]].acked[f])
+#else
+#define HasAcked(f, t, i) (i <= terms[t].acked[f])
+#endif
+
+#if COMMIT_READ_INDEX
+#define MayCommit(f, t, i) \
+  (f != terms[t].leader && term[f] == t && i <= Barrier(t) && Match(log[f], terms[t].sent, i))
+#else
+#define MayCommit(f, t, i) (HasAcked(f, t, i) && HasNotice(f, t, i))
+#endif
+
+#define Barrier(t) Max(terms[t].commitIndex, terms[t].promised)
+
+#if READ_INDEX_IGNORES_PROMISE
+#define ReadIndex(t) terms[t].commitIndex
+#else
+#define ReadIndex(t) Barrier(t)
+#endif
+
+#if LEASE_IGNORES_PROMISE
+#define LeaseIndex(t) terms[t].commitIndex
+#else
+#define LeaseIndex(t) Barrier(t)
+#endif
+
+/* Commits. */
+
+inline commit(member, index, inTerm) {
+  entries = Prefix(log[member], index);
+  if
+  :: !Extends(committed, entries) -> printf("%d commits entry %d\n", member, index)
+  :: else
+  fi;
+  Check(AGREEMENT, Extends(entries, committed) || Extends(committed, entries));
+  for (u : inTerm + 1 .. newestTerm) {
+    Check(LEADER_COMPLETENESS, Extends(terms[u].sent, entries))
+  }
+  committed = Max(committed, entries)
+}
+
+/* A member acknowledges what it has synced of the log of its current term's leader. */
+inline acknowledge(m) {
+  t = term[m];
+  do
+  :: terms[t].acked[m] < Length(disk[m]) && Match(disk[m], terms[t].sent, terms[t].acked[m] + 1) ->
+    terms[t].acked[m]++
+  :: else -> break
+  od
+}
+
+/* Erases what can no longer matter, so that states which differ only in their past are one. */
+inline forget(t) {
+  set = 0;
+  Each(f) {
+    set = set | (term[f] <= t) << f;
+    if
+    :: !terms[t].isLeading || terms[t].asked[f] <= ReadIndex(t) -> terms[t].asked[f] = 0
+    :: else
+    fi;
+    if
+    :: term[f] > t && f != terms[t].leader && (!terms[t].isLeading || terms[t].acked[f] <= terms[t].commitIndex) ->
+      terms[t].acked[f] = 0
+    :: else
+    fi
+  }
+  if
+  :: terms[t].notified <= terms[t].commitIndex -> terms[t].notified = 0; terms[t].promised = 0
+  :: set == 0 -> terms[t].acked[terms[t].leader] = 0; terms[t].leader = 0; terms[t].sent = 0
+  :: else
+  fi
+}
+
+/* Ends each step. Followers commit as early as the rule allows, the worst case for every invariant. */
+inline settle() {
+  Each(f) { acknowledge(f) }
+  for (t : 1 .. newestTerm) {
+    Each(f) {
+      for (k : 1 .. LENGTH) {
+        if
+        :: MayCommit(f, t, k) -> commit(f, k, t)
+        :: else
+        fi
+      }
+    }
+#if !COMMIT_IN_ANY_TERM
+    forget(t)
+#endif
+  }
+  skip
+}
+
+/* The steps of member m. */
+
+#define Own terms[term[m]]
+#define IsLeader (Own.isLeading && Own.leader == m)
+#define HasCommittedOwnEntry(t) (t == 1 || terms[t].commitIndex > 0)
+#define MayAppend (IsLeader && Length(log[m]) < LENGTH)
+#define MayReconfigure (OLD != NEW && HasCommittedOwnEntry(term[m]) && \
+  Config(log[m]) != AFTER && Config(log[m]) == ConfigAt(log[m], Own.commitIndex))
+#define IsPending(i) (IsLeader && i > Own.commitIndex && TermAt(log[m], i) == term[m])
+#define IsUnpromised(i) (IsLeader && i > Own.commitIndex && i > Own.notified && MayPromise(term[m], i))
+#define IsNewerTerm(t) (term[m] < t && t <= newestTerm)
+
+/* A former leader still sends every notice that it may send. */
+inline stopLeading(m) {
+  if
+  :: terms[term[m]].leader == m ->
+    terms[term[m]].isLeading = false;
+    terms[term[m]].commitIndex = 0;
+    terms[term[m]].promised = 0;
+    terms[term[m]].notified = LENGTH
+  :: else
+  fi
+}
+
+inline enterTerm(m, next) {
+  stopLeading(m);
+  terms[term[m]].asked[m] = Length(committed);
+  term[m] = next
+}
+
+inline append(c) {
+  log[m] = log[m] | Entry(term[m], c, Length(log[m]) + 1);
+  Own.sent = log[m]
+}
+
+/* The next entry replaces the entries that conflict with it. */
+inline receive() {
+  k = 1;
+  do
+  :: Match(log[m], Own.sent, k) -> k++
+  :: else -> break
+  od;
+  log[m] = Prefix(Own.sent, k);
+  disk[m] = (INSTANT -> log[m] : Prefix(disk[m], k - 1))
+}
+
+inline countAcknowledgements(i) {
+  set = 0;
+  Each(f) { set = set | (Own.acked[f] >= i) << f }
+  config = ConfigAt(log[m], i);
+  if
+  :: IsQuorum(set, config) -> Own.commitIndex = i; commit(m, i, term[m])
+  :: else
+  fi
+}
+
+/* A member votes only once it has flushed its log. */
+inline campaign(voters) {
+  set = 0;
+  Each(f) { set = set | (disk[f] == log[f] && Recency(log[f]) <= Recency(log[m])) << f }
+  config = Config(log[m]);
+  if
+  :: (voters & set & Voters(config)) == voters && In(m, voters) && IsQuorum(voters, config) ->
+    Check(LEADER_COMPLETENESS, Extends(log[m], committed));
+    newestTerm++;
+    terms[newestTerm].leader = m;
+    terms[newestTerm].isLeading = true;
+    terms[newestTerm].sent = log[m];
+    Each(f) {
+      if
+      :: In(f, voters) -> enterTerm(f, newestTerm)
+      :: else
+      fi
+    }
+  :: else
+  fi
+}
+
+proctype Member(byte m) {
+  byte i;
+  do
+  :: atomic {
+      if
+      :: disk[m] != log[m] ->
+        printf("%d syncs entry %d\n", m, Length(disk[m]) + 1);
+        disk[m] = Prefix(log[m], Length(disk[m]) + 1)
+      :: disk[m] != log[m] || IsLeader ->
+        printf("%d crashes and restarts\n", m);
+        d_step { log[m] = disk[m]; stopLeading(m) }
+      :: MayAppend ->
+        printf("%d appends a write\n", m);
+        d_step { append(Config(log[m])) }
+      :: MayAppend && MayReconfigure ->
+        printf("%d appends the next configuration\n", m);
+        d_step { append(Config(log[m]) + 1) }
+      :: Pick(i, IsPending);
+        printf("%d counts the acknowledgements of entry %d\n", m, i);
+        d_step { countAcknowledgements(i) }
+      :: Pick(i, IsUnpromised);
+        printf("%d promises entry %d, and sends its notices\n", m, i);
+#if !NOTICE_BEFORE_PROMISE
+        Own.promised = i;
+#endif
+        Own.notified = i
+#if NOTICE_BEFORE_PROMISE
+      :: IsLeader -> Own.promised = Own.notified
+#endif
+      :: Pick(i, IsNewerTerm);
+        printf("%d receives a heartbeat of term %d\n", m, i);
+        d_step { enterTerm(m, i) }
+      :: Own.leader != m && !Extends(log[m], Own.sent) ->
+        printf("%d receives an entry from the leader of term %d\n", m, term[m]);
+        d_step { receive() }
+      :: newestTerm < TERMS && disk[m] == log[m] ->
+        select(i : 3 .. 15);
+        printf("%d requests the votes of the set %d\n", m, i);
+        d_step { campaign(i) }
+      fi;
+      d_step { i = 0; settle() }
+    }
+  od
+}
+
+/* A read is stale if it can return less than any member had committed when the read began. */
+inline checkReads(t) {
+  config = Config(terms[t].sent);
+  if
+  :: In(terms[t].leader, Peers(config)) ->
+    /* Terms only grow, so a member that would confirm the leader later also confirms it now. */
+    set = 0;
+    Each(f) { set = set | (term[f] <= t) << f }
+    Check(ROUND_READ, !IsMajority(set, Peers(config)) || ReadIndex(t) >= Length(committed));
+
+    set = Peers(config);
+    Each(f) {
+      if
+      :: config != JOINT && Size(set) <= 3 && In(f, set) && f != terms[t].leader ->
+        Check(PAIR_READ, ReadIndex(t) >= (term[f] == t -> Length(committed) : terms[t].asked[f]))
+      :: else
+      fi
+    }
+  :: else
+  fi;
+
+  /* A lease ends before the next election. The leader has applied at most its commit index. */
+  k = terms[t].commitIndex;
+  Check(LEASE_READ, t < newestTerm || k < LeaseIndex(t) || k >= Length(committed))
+}
+
+proctype Invariants() {
+  do
+  :: d_step {
+      set = 0;
+      Each(f) { set = set | Extends(disk[f], committed) << f }
+      config = Config(committed);
+      Check(DURABILITY, IsQuorum(set, config));
+      for (t : 1 .. newestTerm) {
+        if
+        :: terms[t].isLeading && HasCommittedOwnEntry(t) -> checkReads(t)
+        :: else
+        fi
+      }
+      skip
+    }
+  od
+}
+
+init {
+  atomic {
+    terms[1].isLeading = true;
+    run Invariants();
+    Each(f) { run Member(f) }
+  }
+}
