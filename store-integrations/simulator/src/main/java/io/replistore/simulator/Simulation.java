@@ -84,10 +84,11 @@ public final class Simulation {
   }
 
   /**
-   * From now on, fails the seed if a member acknowledges an entry that it has not synced, starts in
-   * an older term than that of its log, loses its vote, identity or snapshot in a power failure,
-   * stops without a failed write, or reports damage. The last two are allowed once any disk was
-   * lost or rolled back. Each process may run only one member.
+   * From now on, fails the seed if a member acknowledges an entry that it has not synced, applies
+   * one that no majority has synced, starts in an older term than that of its log, loses its vote,
+   * identity or snapshot in a power failure, stops without a failed write, or reports damage. The
+   * last two are allowed once any disk was lost or rolled back. Each process may run only one
+   * member.
    */
   public void checkInvariants() {
     world.checkInvariants();

@@ -37,6 +37,7 @@ final class HookTable {
           "device/ApiHooks",
           "device/InvariantHooks",
           "device/LaunchHooks",
+          "device/QuorumHooks",
           "device/RecipeHooks",
           "device/RocksHooks",
           "device/TickerHooks",

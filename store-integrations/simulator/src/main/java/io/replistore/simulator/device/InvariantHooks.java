@@ -261,7 +261,7 @@ public final class InvariantHooks {
         : me.group().local(Member.class, Member.class, Member::new);
   }
 
-  private static void fail(String violation) {
+  static void fail(String violation) {
     Task me = World.current().scheduler().caller();
     World.current().scheduler().fail(new AssertionError(me.group().name() + " " + violation));
   }

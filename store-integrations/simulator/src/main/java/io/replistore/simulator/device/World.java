@@ -5,6 +5,7 @@ import io.replistore.simulator.runtime.MonotonicClock;
 import io.replistore.simulator.runtime.Scheduler;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,6 +35,7 @@ public final class World {
   private final PageCache cache;
   private final Map<String, Drive> drives = new LinkedHashMap<>();
   private final Set<String> removals = new HashSet<>();
+  private final Map<String, SyncLedger> syncs = new HashMap<>();
   private BiConsumer<String, String> lifecycleListener = (process, transition) -> {};
   private boolean checksInvariants;
   private boolean excusesOnlyDamagedDisks;
@@ -128,7 +130,7 @@ public final class World {
     return drift == null ? MonotonicClock.EXACT : drift.newClock(machine);
   }
 
-  /** Turns on the {@link InvariantHooks}. */
+  /** Turns on the {@link InvariantHooks} and the {@link QuorumHooks}. */
   public void checkInvariants() {
     checksInvariants = true;
   }
@@ -152,6 +154,11 @@ public final class World {
   /** The names of the members whose removal is committed. */
   Set<String> removals() {
     return removals;
+  }
+
+  /** What the members of the cluster with this name have synced. */
+  SyncLedger syncs(String cluster) {
+    return syncs.computeIfAbsent(cluster, absent -> new SyncLedger());
   }
 
   /** Sets what receives each life cycle transition, after the name of its process. */
