@@ -88,14 +88,14 @@ class OperationCostTest {
 
     assertThat(costOf(() -> follower.kv().put("k", "v")))
         .as("put on a follower")
-        .isEqualTo(new Cost(1, 7, 3));
+        .isEqualTo(new Cost(1, 9, 3));
     assertThat(costOf(() -> leader.store().kv().put("k", "v")))
         .as("put on the leader")
         .isEqualTo(new Cost(1, 6, 3));
     assertThat(costOf(() -> follower.kv().get("k"))).as("get").isEqualTo(new Cost(0, 2, 0));
     Cost lock = costOf(() -> follower.coordination().lock("l").lock(Duration.ofSeconds(5)).close());
     assertThat(lock.entries()).isEqualTo(2);
-    assertThat(lock.messages()).isBetween(14L, 15L);
+    assertThat(lock.messages()).isBetween(17L, 18L);
     assertThat(lock.fsyncs()).isEqualTo(6);
   }
 

@@ -23,16 +23,21 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /** What the checkers need from inside a member, which has no code for tests. */
-final class StoreInternals {
+public final class StoreInternals {
   private StoreInternals() {}
 
   static LocalState state(ReplicatedStore store) {
     return (LocalState) get(store, "state");
   }
 
+  /** Null until the Raft node has started. */
+  public static JRaftNode node(ReplicatedStore store) {
+    return ((MemberNode) get(get(get(state(store), "host"), "assembly"), "node")).get();
+  }
+
   /** The last committed entry that the member's own log has stored; 0 without a Raft node. */
   static long durableIndex(ReplicatedStore store) {
-    JRaftNode node = ((MemberNode) get(get(get(state(store), "host"), "assembly"), "node")).get();
+    JRaftNode node = node(store);
     return node == null ? 0 : node.progress().durableIndex();
   }
 

@@ -1,0 +1,351 @@
+package io.replistore.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.Revision;
+import io.replistore.api.cluster.MemberId;
+import io.replistore.api.coordination.HeldLock;
+import io.replistore.api.kv.PutResult;
+import io.replistore.api.lease.LeaseId;
+import io.replistore.api.watch.WatchSignal;
+import io.replistore.api.watch.Watcher;
+import io.replistore.raft.internal.io.jraft.GuardedNode;
+import io.replistore.raft.internal.io.jraft.HeldPromises;
+import io.replistore.raft.internal.io.jraft.NodeProgress;
+import io.replistore.simulator.Internals;
+import io.replistore.simulator.Simulated;
+import io.replistore.simulator.SimulatedCluster;
+import io.replistore.simulator.SimulatedMember;
+import io.replistore.simulator.Simulation;
+import io.replistore.simulator.campaign.StoreInternals;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Each test also fails if a member applies an entry that no majority has synced. */
+@Simulated(seeds = 1)
+class EarlyCommitClusterTest {
+  private static final Duration DELAY = Duration.ofMillis(30);
+  private static final Duration ROUND_TRIP = DELAY.multipliedBy(2);
+
+  /** Many round trips, but less than the election timeout. */
+  private static final Duration LATE = Duration.ofMillis(400);
+
+  private Simulation simulation;
+  private SimulatedCluster cluster;
+  private SimulatedMember leader;
+  private SimulatedMember writer;
+
+  /** The followers other than the writer. */
+  private List<SimulatedMember> others;
+
+  @BeforeEach
+  void checkInvariants() {
+    simulation = Simulation.current();
+    simulation.checkInvariants();
+  }
+
+  @Test
+  void put_onAFollower_takesOneRoundTrip() {
+    start(3);
+
+    assertPutAndLockTake(1);
+  }
+
+  @Test
+  void put_twoVoters_takesOneRoundTrip() {
+    start(2);
+
+    assertPutAndLockTake(1);
+  }
+
+  @Test
+  void put_fiveVoters_takesTwoRoundTrips() {
+    start(5);
+
+    assertPutAndLockTake(2);
+  }
+
+  @Test
+  void put_leaderLeaseReads_takesTwoRoundTrips() {
+    start(3, RaftStoreConfig.Builder::leaderLeaseReads);
+
+    assertPutAndLockTake(2);
+  }
+
+  @Test
+  void put_onALearner_takesTwoRoundTrips() {
+    start(3);
+    writer = cluster.join("learner", config -> config);
+    leader.store().cluster().membership().addLearner(idOf(writer), writer.address());
+    cluster.awaitHealthy();
+    setDistance(writer, DELAY);
+
+    assertPutAndLockTake(2);
+  }
+
+  /** The leader and the writer are a majority of the new voters, but not of the former ones. */
+  @Test
+  void put_duringAMembershipChange_takesTwoRoundTrips() {
+    start(4);
+    NodeProgress progress = progressOf(leader);
+    CompletableFuture<?> removal =
+        begin(leader, store -> store.cluster().membership().remove(idOf(others.get(0))));
+    await(() -> !progress.log().getConfiguration(progress.lastIndex()).isStable());
+
+    assertRoundTrips(2, timeOf(this::put));
+
+    removal.join();
+    assertPutAndLockTake(1);
+  }
+
+  @Test
+  void put_promiseIsLost_takesTwoRoundTrips() {
+    start(3);
+    HeldPromises lost = new HeldPromises(nodeOf(leader));
+
+    assertPutAndLockTake(2);
+    assertThat(lost.isEmpty()).isFalse();
+  }
+
+  @Test
+  void put_committedEarly_namesTheLeaderInItsHeader() {
+    start(3);
+
+    PutResult result = commitEarly(store -> store.kv().put("k", "v"));
+
+    assertThat(result.header().member()).isEqualTo(idOf(leader));
+    assertThat(result.header().term()).isEqualTo(leader.store().status().term());
+  }
+
+  @Test
+  void put_onAFollower_reachesAListenerOnTheOtherFollowerInOneRoundTrip() {
+    start(3);
+    CompletableFuture<Duration> received = new CompletableFuture<>();
+    try (Watcher unused =
+        others
+            .get(0)
+            .store()
+            .watch()
+            .key(
+                "k",
+                signal -> {
+                  if (signal instanceof WatchSignal.Events) {
+                    received.complete(simulation.elapsed());
+                  }
+                })) {
+      Duration began = simulation.elapsed();
+
+      put();
+
+      assertRoundTrips(1, received.join().minus(began));
+    }
+  }
+
+  @Test
+  void get_leaderLacksTheAcknowledgement_seesTheWriteOnEveryMember() {
+    start(3);
+
+    Revision written = commitEarly(store -> store.kv().put("k", "v").revision());
+
+    assertThat(beginEverywhere(store -> store.kv().get("k").revision()))
+        .extracting(CompletableFuture::join)
+        .containsOnly(written);
+  }
+
+  @Test
+  void keepAlive_leaderLacksTheAcknowledgementOfTheGrant_findsTheLease() {
+    start(3);
+
+    LeaseId lease = commitEarly(store -> store.leases().grant(Duration.ofMinutes(1)).id());
+
+    assertThat(beginEverywhere(store -> store.leases().keepAlive(lease).id()))
+        .extracting(CompletableFuture::join)
+        .containsOnly(lease);
+  }
+
+  @Test
+  void timeToLive_leaderLacksTheAcknowledgementOfTheGrant_findsTheLease() {
+    start(3);
+
+    LeaseId lease = commitEarly(store -> store.leases().grant(Duration.ofMinutes(1)).id());
+
+    assertThat(beginEverywhere(store -> store.leases().timeToLive(lease).id()))
+        .extracting(CompletableFuture::join)
+        .containsOnly(lease);
+  }
+
+  @Test
+  void put_onlyTheWriterHasSynced_waits() {
+    start(3);
+    slowDownSyncs(leader);
+    slowDownSyncs(others.get(0));
+
+    assertThat(timeOf(this::put)).isGreaterThan(LATE);
+  }
+
+  @Test
+  void putAndGet_onlyTheLeaderHasSynced_wait() {
+    start(3);
+    slowDownSyncs(writer);
+    slowDownSyncs(others.get(0));
+    CompletableFuture<Duration> put = begin(writer, store -> timeOf(this::put));
+    simulation.sleep(ROUND_TRIP);
+
+    assertThat(timeOf(() -> others.get(0).store().kv().get("k")))
+        .isGreaterThan(LATE.minus(ROUND_TRIP));
+    assertThat(put.join()).isGreaterThan(LATE);
+  }
+
+  /** The next leader puts another entry at the promised index, and is the last to sync that. */
+  @Test
+  void promise_ofAFormerLeader_commitsNoEntryOfTheNextOne() {
+    start(3);
+    List<SimulatedMember> followers = List.of(writer, others.get(0));
+    HeldPromises promises = new HeldPromises(nodeOf(leader));
+    followers.forEach(follower -> simulation.network().cut(leader, follower));
+    CompletableFuture<PutResult> put = begin(writer, store -> put());
+    await(() -> !promises.isEmpty());
+    leader.kill();
+
+    for (SimulatedMember follower : followers) {
+      GuardedNode node = nodeOf(follower);
+      promises.deliverTo(node);
+      Internals.delaySyncs(follower, () -> node.leadingTerm() == 0 ? Duration.ZERO : LATE);
+    }
+
+    assertThat(put.join().header().member()).isNotEqualTo(idOf(leader));
+  }
+
+  @Test
+  void put_snapshotCoversItsEntry_returnsItsOutcome() {
+    start(3, config -> config.snapshotEntries(10));
+    NodeProgress progress = progressOf(leader);
+    long index = progress.lastIndex() + 1;
+    simulation.network().cut(leader, writer);
+    CompletableFuture<PutResult> put = begin(writer, store -> put());
+    await(() -> progress.appliedIndex() >= index);
+    Internals.reset(simulation.network(), leader, writer); // loses the entry
+    Internals.reset(simulation.network(), writer, leader); // loses the response
+    Revision written = leader.store().kv().get("k").revision();
+    while (progress.log().getFirstLogIndex() <= index + 1) {
+      leader.store().kv().put("filler", "");
+    }
+
+    simulation.network().heal();
+
+    assertThat(put.join().revision()).isEqualTo(written);
+    assertThat(writer.store().kv().get("k").find().orElseThrow().version()).isOne();
+    assertThat(progressOf(writer).log().getFirstLogIndex()).isGreaterThan(index);
+  }
+
+  private void start(int voters) {
+    start(voters, config -> config);
+  }
+
+  /** The writer is the nearest follower, so it syncs each entry before the others. */
+  private void start(int voters, UnaryOperator<RaftStoreConfig.Builder> options) {
+    cluster =
+        simulation.cluster(
+            o ->
+                o.size(voters)
+                    .config(c -> c.electionTimeout(Duration.ofSeconds(1)))
+                    .config(c -> c.requestTimeout(Duration.ofSeconds(30)))
+                    .config(options));
+    leader = cluster.leader();
+    others = new ArrayList<>(cluster.members());
+    others.remove(leader);
+    writer = others.remove(0);
+    setDistance(writer, DELAY);
+    others.forEach(other -> setDistance(other, DELAY.plusMillis(4)));
+    simulation.sleep(Duration.ofSeconds(2)); // Heartbeats negotiate the promises.
+  }
+
+  private void setDistance(SimulatedMember follower, Duration delay) {
+    simulation.network().delay(leader, follower, delay, delay);
+    simulation.network().delay(follower, leader, delay, delay);
+  }
+
+  private static void slowDownSyncs(SimulatedMember member) {
+    Internals.delaySyncs(member, () -> LATE);
+  }
+
+  /** Returns long before the leader receives any acknowledgement of the write's entry. */
+  private <T> T commitEarly(Function<ReplicatedStore, T> write) {
+    slowDownSyncs(others.get(0));
+    CompletableFuture<T> result = begin(writer, write);
+    simulation.sleep(DELAY);
+    simulation.network().delay(writer, leader, LATE, LATE);
+    result.join();
+    assertThat(progressOf(leader).committedIndex()).isLessThan(progressOf(writer).committedIndex());
+    return result.join();
+  }
+
+  private PutResult put() {
+    return writer.store().kv().put("k", "v");
+  }
+
+  private Duration timeOfLock() {
+    Duration began = simulation.elapsed();
+    try (HeldLock unused = writer.store().coordination().lock("l").lock(Duration.ofSeconds(5))) {
+      return simulation.elapsed().minus(began);
+    }
+  }
+
+  private void assertPutAndLockTake(int roundTrips) {
+    assertRoundTrips(roundTrips, median(() -> timeOf(this::put)));
+    assertRoundTrips(roundTrips, median(this::timeOfLock));
+  }
+
+  private static void assertRoundTrips(int count, Duration latency) {
+    Duration least = ROUND_TRIP.multipliedBy(count);
+    assertThat(latency).isBetween(least, least.plus(DELAY));
+  }
+
+  private static Duration median(Supplier<Duration> latency) {
+    return Stream.generate(latency).limit(9).sorted().toList().get(4);
+  }
+
+  private Duration timeOf(Runnable request) {
+    Duration began = simulation.elapsed();
+    request.run();
+    return simulation.elapsed().minus(began);
+  }
+
+  private void await(BooleanSupplier condition) {
+    while (!condition.getAsBoolean()) {
+      simulation.sleep(Duration.ofMillis(1));
+    }
+  }
+
+  private <T> List<CompletableFuture<T>> beginEverywhere(Function<ReplicatedStore, T> request) {
+    return cluster.members().stream().map(member -> begin(member, request)).toList();
+  }
+
+  private static <T> CompletableFuture<T> begin(
+      SimulatedMember member, Function<ReplicatedStore, T> request) {
+    return CompletableFuture.supplyAsync(
+        () -> request.apply(member.store()), task -> new Thread(task).start());
+  }
+
+  private static MemberId idOf(SimulatedMember member) {
+    return MemberId.of(member.name());
+  }
+
+  private static GuardedNode nodeOf(SimulatedMember member) {
+    return StoreInternals.node(member.store()).node();
+  }
+
+  private static NodeProgress progressOf(SimulatedMember member) {
+    return StoreInternals.node(member.store()).progress();
+  }
+}

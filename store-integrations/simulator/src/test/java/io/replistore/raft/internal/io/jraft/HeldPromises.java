@@ -1,0 +1,22 @@
+package io.replistore.raft.internal.io.jraft;
+
+import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogId;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Keeps a leader's promises from the network, which cannot lose or reorder a single message. */
+public final class HeldPromises {
+  private final List<LogId> entries = new ArrayList<>();
+
+  public HeldPromises(GuardedNode leader) {
+    leader.promises().sendBy((follower, entry) -> entries.add(entry));
+  }
+
+  public boolean isEmpty() {
+    return entries.isEmpty();
+  }
+
+  public void deliverTo(GuardedNode follower) {
+    List.copyOf(entries).forEach(follower.received()::onPromise);
+  }
+}
