@@ -219,6 +219,7 @@ class MixedCampaignTest {
     }
     if (operator.voters().size() >= 3) {
       // These are last, because a restart would hide a recipe that they have left stuck.
+      disturb(aimed::atEarlyCommit);
       disturb(aimed::atReplication);
       if (cluster.members().size() > 3) {
         disturb(aimed::atMinority);
