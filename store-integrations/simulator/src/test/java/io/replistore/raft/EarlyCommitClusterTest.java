@@ -11,8 +11,8 @@ import io.replistore.api.lease.LeaseId;
 import io.replistore.api.watch.WatchSignal;
 import io.replistore.api.watch.Watcher;
 import io.replistore.raft.internal.io.jraft.GuardedNode;
-import io.replistore.raft.internal.io.jraft.HeldPromises;
 import io.replistore.raft.internal.io.jraft.NodeProgress;
+import io.replistore.raft.internal.io.jraft.WithheldPromises;
 import io.replistore.simulator.Internals;
 import io.replistore.simulator.Simulated;
 import io.replistore.simulator.SimulatedCluster;
@@ -111,7 +111,7 @@ class EarlyCommitClusterTest {
   @Test
   void put_promiseIsLost_takesTwoRoundTrips() {
     start(3);
-    HeldPromises lost = new HeldPromises(nodeOf(leader));
+    WithheldPromises lost = new WithheldPromises(nodeOf(leader));
 
     assertPutAndLockTake(2);
     assertThat(lost.isEmpty()).isFalse();
@@ -211,17 +211,18 @@ class EarlyCommitClusterTest {
   void promise_ofAFormerLeader_commitsNoEntryOfTheNextOne() {
     start(3);
     List<SimulatedMember> followers = List.of(writer, others.get(0));
-    HeldPromises promises = new HeldPromises(nodeOf(leader));
+    WithheldPromises promises = new WithheldPromises(nodeOf(leader));
     followers.forEach(follower -> simulation.network().cut(leader, follower));
     CompletableFuture<PutResult> put = begin(writer, store -> put());
     await(() -> !promises.isEmpty());
     leader.kill();
-
     for (SimulatedMember follower : followers) {
       GuardedNode node = nodeOf(follower);
-      promises.deliverTo(node);
       Internals.delaySyncs(follower, () -> node.leadingTerm() == 0 ? Duration.ZERO : LATE);
     }
+    await(() -> followers.stream().anyMatch(follower -> nodeOf(follower).leadingTerm() != 0));
+
+    followers.forEach(follower -> promises.deliverTo(nodeOf(follower)));
 
     assertThat(put.join().header().member()).isNotEqualTo(idOf(leader));
   }

@@ -5,10 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Keeps a leader's promises from the network, which cannot lose or reorder a single message. */
-public final class HeldPromises {
+public final class WithheldPromises {
   private final List<LogId> entries = new ArrayList<>();
 
-  public HeldPromises(GuardedNode leader) {
+  public WithheldPromises(GuardedNode leader) {
     leader.promises().sendBy((follower, entry) -> entries.add(entry));
   }
 
