@@ -206,6 +206,21 @@ class EarlyCommitClusterTest {
     assertThat(put.join()).isGreaterThan(LATE);
   }
 
+  @Test
+  void get_followersDeclineThePromise_isServedAndMissesNoAcknowledgedWrite() {
+    start(3);
+    Internals.delaySyncs(writer, () -> LATE.multipliedBy(4));
+    Internals.delaySyncs(others.get(0), () -> LATE.multipliedBy(8));
+    CompletableFuture<PutResult> put = begin(writer, store -> put());
+    simulation.sleep(LATE.multipliedBy(3));
+
+    assertRoundTrips(1, timeOf(() -> leader.store().kv().get("k")));
+
+    simulation.network().delay(writer, leader, LATE, LATE);
+    Revision written = put.join().revision();
+    assertThat(leader.store().kv().get("k").revision()).isEqualTo(written);
+  }
+
   /** The next leader puts another entry at the promised index, and is the last to sync that. */
   @Test
   void promise_ofAFormerLeader_commitsNoEntryOfTheNextOne() {

@@ -1,6 +1,7 @@
 package io.replistore.raft.internal.io.jraft;
 
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogId;
+import io.replistore.raft.shaded.alipay.sofa.jraft.entity.PeerId;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -9,7 +10,20 @@ public final class WithheldPromises {
   private final List<LogId> entries = new ArrayList<>();
 
   public WithheldPromises(GuardedNode leader) {
-    leader.promises().sendBy((follower, entry) -> entries.add(entry));
+    leader
+        .promises()
+        .sendTo(
+            new Promises.Followers() {
+              @Override
+              public long acknowledgedIndex(PeerId follower) {
+                return NodeProgress.of(leader).acknowledgedIndex(follower);
+              }
+
+              @Override
+              public void promise(PeerId follower, LogId entry) {
+                entries.add(entry);
+              }
+            });
   }
 
   public boolean isEmpty() {
@@ -17,6 +31,7 @@ public final class WithheldPromises {
   }
 
   public void deliverTo(GuardedNode follower) {
-    List.copyOf(entries).forEach(follower.received()::onPromise);
+    List.copyOf(entries).forEach(follower.heldPromise()::onPromise);
+    follower.received().commitEarly(follower.heldPromise().use());
   }
 }
