@@ -130,13 +130,13 @@ final class Disasters {
           dice.sleepUpTo(3_000);
           SimulatedMember chosen =
               usesCommand ? recoverByCommand(survivor, lost) : recoverByOption(lost);
-          if (!chosen.equals(survivor)) {
-            outdated.add(survivor);
-            outdated.remove(chosen);
-          }
-
+          outdated.remove(chosen);
           // The guide spares a member that has repaired itself: the quorum may need it.
           outdated.removeIf(this::isReady);
+          if (!chosen.equals(survivor)) {
+            // The survivor has intact data of the old cluster, even if it is still ready.
+            outdated.add(survivor);
+          }
           operator.shutDown(outdated);
           if (usesCommand && deployment.plan.gracePeriod().isPresent()) {
             restartIfStoppedByOldMembers(survivor);
