@@ -107,7 +107,7 @@ class MixedCampaignTest {
     deployment = new Deployment(simulation, plan, this::application);
     cluster = deployment.cluster;
     ledger = new WriteLedger(simulation);
-    starts = new StartCheck(simulation, cluster, ledger);
+    starts = new StartCheck(simulation, deployment, ledger);
     deployment.onOpening(starts::onOpening);
     history = new HistoryLoad(simulation, deployment);
     ReadWorkload reads = new ReadWorkload(simulation);

@@ -44,6 +44,7 @@ final class StartCheck {
   private static final Duration OBSERVED = Duration.ofSeconds(4);
 
   private final Simulation simulation;
+  private final Deployment deployment;
   private final SimulatedCluster cluster;
   private final WriteLedger ledger;
   private final Map<String, Opening> openings = new HashMap<>();
@@ -59,6 +60,7 @@ final class StartCheck {
   private static final class Life {
     private final int failedWrites;
     private long ledTerm;
+    private long followedTerm;
     private Revision stored = Revision.ZERO;
 
     Life(SimulatedMember member) {
@@ -66,9 +68,10 @@ final class StartCheck {
     }
   }
 
-  StartCheck(Simulation simulation, SimulatedCluster cluster, WriteLedger ledger) {
+  StartCheck(Simulation simulation, Deployment deployment, WriteLedger ledger) {
     this.simulation = simulation;
-    this.cluster = cluster;
+    this.deployment = deployment;
+    this.cluster = deployment.cluster;
     this.ledger = ledger;
   }
 
@@ -82,10 +85,19 @@ final class StartCheck {
   private Optional<Term> calmTerm() {
     return cluster.members().stream()
         .filter(member -> member.isUp() && lives.containsKey(member))
+        .filter(member -> deployment.isFounder(member) || hasFollower(lives.get(member)))
         .map(lives::get)
         .filter(life -> life.ledTerm > 0 && Internals.isCalm(simulation, cluster.members()))
         .map(life -> new Term(life, life.ledTerm))
         .findFirst();
+  }
+
+  /**
+   * After a recovery on a learner, the leader is in nobody's {@code peers}, so no peer can report
+   * that leader before it has admitted one of them.
+   */
+  private boolean hasFollower(Life leader) {
+    return lives.values().stream().anyMatch(life -> life.followedTerm == leader.ledTerm);
   }
 
   /** Called in the process of {@code member}, as soon as {@code open} has returned. */
@@ -119,9 +131,11 @@ final class StartCheck {
         store
             .cluster()
             .addListener(
-                (leader, term) ->
-                    life.ledTerm =
-                        leader.equals(Optional.of(store.cluster().self())) ? term.value() : 0);
+                (leader, term) -> {
+                  boolean leads = leader.equals(Optional.of(store.cluster().self()));
+                  life.ledTerm = leads ? term.value() : 0;
+                  life.followedTerm = leader.isPresent() && !leads ? term.value() : 0;
+                });
     new Thread(() -> recordProgress(store, life), "progress").start();
   }
 
