@@ -27,6 +27,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -59,6 +60,25 @@ class EarlyCommitClusterTest {
     start(3);
 
     assertPutAndLockTake(1);
+  }
+
+  /** The first two puts are sent alone, and the others wait for one of those. */
+  @Test
+  void puts_inOneMessage_takeOneRoundTripAndGetTheirOwnResults() {
+    start(3);
+    Duration began = simulation.elapsed();
+
+    List<CompletableFuture<PutResult>> puts =
+        IntStream.range(0, 20)
+            .mapToObj(i -> writer.store().async().kv().put("k" + i, "v"))
+            .toList();
+
+    List<Revision> revisions = puts.stream().map(put -> put.join().revision()).toList();
+    assertRoundTrips(2, simulation.elapsed().minus(began));
+    for (int i = 0; i < revisions.size(); i++) {
+      assertThat(writer.store().kv().get("k" + i).find().orElseThrow().modRevision())
+          .isEqualTo(revisions.get(i));
+    }
   }
 
   @Test

@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -61,45 +60,6 @@ final class ForwardQueue {
 
     /** This member has applied the command before the response arrived. */
     void onApplied(Outcome outcome);
-  }
-
-  /**
-   * A command in a message of its own, which ends with the response or with this member's apply.
-   */
-  private final class Single implements AwaitedWrites.Waiter {
-    private final Forwarded command;
-    private final Batcher.InFlightBatch inFlight;
-    private final AtomicBoolean isReported = new AtomicBoolean();
-
-    Single(Forwarded command, Batcher.InFlightBatch inFlight) {
-      this.command = command;
-      this.inFlight = inFlight;
-    }
-
-    @Override
-    public MemberId leader() {
-      return command.leader;
-    }
-
-    /** Any other outcome belongs to one copy of the command, which may be an earlier attempt. */
-    @Override
-    public void onApplied(Outcome outcome) {
-      if ((outcome instanceof Outcome.Done || outcome instanceof Outcome.Rejected) && isFirst()) {
-        inFlight.expect(1);
-        end(
-            inFlight,
-            () -> {
-              command.listener.onApplied(outcome);
-              return CompletableFuture.completedFuture(null);
-            });
-      }
-    }
-
-    /** Whether the caller is the one that reports the outcome. */
-    boolean isFirst() {
-      awaited.remove(command.id, this);
-      return isReported.compareAndSet(false, true);
-    }
   }
 
   /**
@@ -186,22 +146,20 @@ final class ForwardQueue {
   }
 
   private void send(List<Forwarded> batch, Batcher.InFlightBatch inFlight) {
-    Forwarded first = batch.get(0);
-    Single single = batch.size() == 1 && first.mayEndEarly ? new Single(first, inFlight) : null;
+    MemberId leader = batch.get(0).leader;
     long sentAt = timing.ticker().nanos();
     CompletableFuture<RpcCodec.Response> call = call(batch);
-    if (single != null) {
-      awaited.add(first.id, single);
-    }
+    LocalOutcomes local =
+        LocalOutcomes.await(awaited, batch, outcomes -> onApplied(batch, outcomes, inFlight));
     CompletableFuture<?> unused =
         call.whenComplete(
             (response, error) -> {
               CommitPoint commit = null;
               if (response instanceof RpcCodec.Response.Done done) {
-                rtt.onResponse(first.leader, sentAt);
+                rtt.onResponse(leader, sentAt);
                 commit = done.commit();
               }
-              if (single == null || single.isFirst()) {
+              if (local.claimReport()) {
                 inFlight.expect(response instanceof RpcCodec.Response.Done ? batch.size() : 0);
                 end(inFlight, () -> reported(batch, response, error));
               }
@@ -209,6 +167,19 @@ final class ForwardQueue {
                 port.commit(commit);
               }
             });
+  }
+
+  private void onApplied(
+      List<Forwarded> batch, List<Outcome> outcomes, Batcher.InFlightBatch inFlight) {
+    inFlight.expect(batch.size());
+    end(
+        inFlight,
+        () -> {
+          for (int i = 0; i < batch.size(); i++) {
+            batch.get(i).listener.onApplied(outcomes.get(i));
+          }
+          return CompletableFuture.completedFuture(null);
+        });
   }
 
   /**

@@ -25,20 +25,13 @@ final class LeaderProposal extends PendingProposal implements LogQueue.Listener 
   private final byte[] bytes;
   private final boolean setsDeadlines;
   private final long onlyInTerm;
-  private final boolean isForwardedAlone;
   private final AtomicBoolean isDone = new AtomicBoolean();
 
-  LeaderProposal(
-      RaftProposer proposer,
-      EncodedCommand command,
-      long onlyInTerm,
-      boolean isForwardedAlone,
-      Duration timeout) {
+  LeaderProposal(RaftProposer proposer, EncodedCommand command, long onlyInTerm, Duration timeout) {
     super(proposer, timeout);
     this.bytes = command.bytes();
     this.setsDeadlines = command.setsDeadlines();
     this.onlyInTerm = onlyInTerm;
-    this.isForwardedAlone = isForwardedAlone;
   }
 
   @Override
@@ -49,7 +42,7 @@ final class LeaderProposal extends PendingProposal implements LogQueue.Listener 
   @Override
   void begin() {
     LeaderTracker.View view = proposer.leadership().view();
-    if (view.isLeading() && onlyInTerm == ANY_TERM) {
+    if (view.isLeading() && isForwarded()) {
       proposer.log().add(bytes, view.term(), this);
     } else if (view.isLeading() && onlyInTerm == view.term()) {
       // The command has no request ID, and so must not share an entry.
@@ -65,8 +58,8 @@ final class LeaderProposal extends PendingProposal implements LogQueue.Listener 
   }
 
   @Override
-  public boolean isForwardedAlone() {
-    return isForwardedAlone;
+  public boolean isForwarded() {
+    return onlyInTerm == ANY_TERM;
   }
 
   @Override
@@ -80,9 +73,7 @@ final class LeaderProposal extends PendingProposal implements LogQueue.Listener 
    */
   @Override
   public boolean isQuick(Outcome outcome) {
-    return onlyInTerm == ANY_TERM
-        && outcome instanceof Outcome.Done done
-        && hasNoData(done.result());
+    return isForwarded() && outcome instanceof Outcome.Done done && hasNoData(done.result());
   }
 
   private static boolean hasNoData(Result result) {

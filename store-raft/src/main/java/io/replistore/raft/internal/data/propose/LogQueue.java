@@ -32,8 +32,8 @@ final class LogQueue {
     /** Whether the command may grant, renew or checkpoint a lease. */
     boolean setsDeadlines();
 
-    /** Whether another member has forwarded the command, in a message of its own. */
-    default boolean isForwardedAlone() {
+    /** Whether another member has forwarded the command. */
+    default boolean isForwarded() {
       return false;
     }
 
@@ -138,10 +138,9 @@ final class LogQueue {
   private record Entry(
       List<Waiting> commands, int callers, Batcher.InFlightBatch inFlight, EntryTime time)
       implements RaftPort.EntryListener {
-    /** With batches, CPU time matters more than a round trip. */
     @Override
     public boolean wantsEarlyCommit() {
-      return commands.stream().anyMatch(one -> one.listener.isForwardedAlone());
+      return commands.stream().anyMatch(one -> one.listener.isForwarded());
     }
 
     @Override

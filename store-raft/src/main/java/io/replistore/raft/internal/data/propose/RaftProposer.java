@@ -169,8 +169,7 @@ public final class RaftProposer implements Proposer {
           for (EncodedCommand command : commands) {
             outcomes.add(
                 begin(
-                    new LeaderProposal(
-                        this, command, LeaderProposal.ANY_TERM, commands.size() == 1, timeout),
+                    new LeaderProposal(this, command, LeaderProposal.ANY_TERM, timeout),
                     pendingMax));
           }
         });
@@ -188,7 +187,7 @@ public final class RaftProposer implements Proposer {
   public CompletableFuture<Outcome> proposeInTerm(Command command, long term, Duration timeout) {
     try {
       EncodedCommand encoded = EncodedCommand.of(command, CommandCodec.encode(command));
-      return begin(new LeaderProposal(this, encoded, term, false, timeout), Integer.MAX_VALUE);
+      return begin(new LeaderProposal(this, encoded, term, timeout), Integer.MAX_VALUE);
     } catch (StoreException e) {
       return CompletableFuture.failedFuture(e);
     }

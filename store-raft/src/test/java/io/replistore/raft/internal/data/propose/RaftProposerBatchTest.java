@@ -7,11 +7,15 @@ import static io.replistore.raft.internal.data.propose.ProposerFixture.THIRD;
 import static io.replistore.raft.internal.data.propose.ProposerFixture.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.replistore.api.KeyRange;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.NoSpaceException;
+import io.replistore.api.lease.LeaseId;
 import io.replistore.core.internal.common.value.Outcome;
 import io.replistore.core.internal.engine.request.Proposal;
+import io.replistore.core.internal.store.command.Command;
 import io.replistore.core.time.ManualTicker;
+import io.replistore.raft.internal.common.context.AwaitedWrites;
 import io.replistore.raft.internal.common.context.Failure;
 import io.replistore.raft.internal.common.context.FakeCalls;
 import io.replistore.raft.internal.common.context.FakePort;
@@ -24,8 +28,10 @@ import io.replistore.raft.internal.common.wire.RpcCodec;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Batching of commands on a busy member. */
@@ -35,10 +41,10 @@ class RaftProposerBatchTest {
   private final LeaderTracker leadership = fixture.leadership;
   private final FakePort port = fixture.port;
   private final FakeCalls calls = fixture.calls;
+  private final RaftProposer busy = fixture.newProposer(100);
 
   /** Proposes two commands, which make the next ones wait, and then {@code more}. */
   private List<CompletableFuture<Outcome>> proposeTwoAnd(int more) {
-    RaftProposer busy = fixture.newProposer(100);
     assertThat(busy.propose(new Proposal(COMMAND, TIMEOUT))).isNotDone();
     assertThat(busy.propose(new Proposal(COMMAND, TIMEOUT))).isNotDone();
     return IntStream.range(0, more)
@@ -64,10 +70,9 @@ class RaftProposerBatchTest {
   @Test
   void propose_callersProposeAgainWhenNotified_allShareTheNextEntry() {
     leadership.lead(3);
-    RaftProposer busy = fixture.newProposer(100);
     assertThat(busy.propose(new Proposal(COMMAND, TIMEOUT))).isNotDone();
-    propose(busy);
-    IntStream.range(0, 3).forEach(i -> propose(busy));
+    proposeInALoop();
+    IntStream.range(0, 3).forEach(i -> proposeInALoop());
     port.lastProposal().applied(OUTCOME);
     assertThat(CommandCodec.decodeEntry(port.lastProposal().command()).commands()).hasSize(4);
 
@@ -76,9 +81,9 @@ class RaftProposerBatchTest {
   }
 
   /** A closed-loop caller. */
-  private static void propose(RaftProposer busy) {
+  private void proposeInALoop() {
     CompletableFuture<?> unused =
-        busy.propose(new Proposal(COMMAND, TIMEOUT)).thenRun(() -> propose(busy));
+        busy.propose(new Proposal(COMMAND, TIMEOUT)).thenRun(() -> proposeInALoop());
   }
 
   @Test
@@ -110,9 +115,69 @@ class RaftProposerBatchTest {
   }
 
   @Test
+  void propose_followerAppliesTheBatchBeforeTheResponse_eachGetsItsOwnOutcome() {
+    List<CompletableFuture<Outcome>> futures = forwardInOneMessage(COMMAND, COMMAND);
+    Outcome rejected = new Outcome.Rejected(new NoSpaceException(2, 1));
+
+    applyLocally(1, rejected);
+    applyLocally(1, OUTCOME); // a second copy in the log
+    assertThat(futures).noneMatch(CompletableFuture::isDone);
+    applyLocally(0, OUTCOME);
+
+    assertThat(futures.get(0)).isCompletedWithValue(OUTCOME);
+    assertThat(futures.get(1)).isCompletedWithValue(rejected);
+    assertThat(waiterOf(0)).isNull();
+    assertThat(waiterOf(1)).isNull();
+  }
+
+  @Test
+  void propose_followerAppliesOnlyPartOfTheBatch_takesTheResponse() {
+    List<CompletableFuture<Outcome>> futures = forwardInOneMessage(COMMAND, COMMAND);
+    applyLocally(0, OUTCOME);
+    applyLocally(1, new Outcome.Forgotten(50));
+    assertThat(futures).noneMatch(CompletableFuture::isDone);
+
+    RpcCodec.Response done =
+        new RpcCodec.Response.Done(new RpcCodec.Payload(OutcomeCodec.encode(OUTCOME)));
+    calls.last().doneAll(done, done);
+
+    assertThat(futures).allSatisfy(future -> assertThat(future).isCompletedWithValue(OUTCOME));
+    assertThat(waiterOf(0)).isNull();
+    assertThat(waiterOf(1)).isNull();
+  }
+
+  @Test
+  void propose_batchWithARevocation_waitsForTheResponse() {
+    assertThat(forwardInOneMessage(COMMAND, new Command.LeaseRevoke(LeaseId.of(7), KeyRange.all())))
+        .hasSize(2);
+
+    assertThat(waiterOf(0)).isNull();
+    assertThat(waiterOf(1)).isNull();
+  }
+
+  private List<CompletableFuture<Outcome>> forwardInOneMessage(Command... commands) {
+    leadership.follow(OTHER, 3);
+    assertThat(proposeTwoAnd(0)).isEmpty();
+    List<CompletableFuture<Outcome>> futures =
+        Stream.of(commands).map(command -> busy.propose(new Proposal(command, TIMEOUT))).toList();
+    calls.last().done(OUTCOME);
+    assertThat(calls.last().kind()).isEqualTo(PeerCall.PROPOSE_ALL);
+    return futures;
+  }
+
+  private void applyLocally(int position, Outcome outcome) {
+    Objects.requireNonNull(waiterOf(position)).onApplied(outcome);
+  }
+
+  /** The waiter for the command at {@code position} of the last message. */
+  private AwaitedWrites.Waiter waiterOf(int position) {
+    byte[] command = RpcCodec.decodeAll(calls.last().payload()).get(position);
+    return busy.awaited().find(CommandCodec.decode(command).requestId());
+  }
+
+  @Test
   void propose_formerLeaderDoesNotRespond_blocksNoCommand() {
     leadership.follow(OTHER, 3);
-    RaftProposer busy = fixture.newProposer(100);
     assertThat(busy.propose(new Proposal(COMMAND, TIMEOUT))).isNotDone();
     leadership.follow(THIRD, 4);
     CompletableFuture<Outcome> future = busy.propose(new Proposal(COMMAND, TIMEOUT));

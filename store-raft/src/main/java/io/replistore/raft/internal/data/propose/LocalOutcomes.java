@@ -1,0 +1,85 @@
+package io.replistore.raft.internal.data.propose;
+
+import io.replistore.api.cluster.MemberId;
+import io.replistore.core.internal.common.value.Outcome;
+import io.replistore.raft.internal.common.context.AwaitedWrites;
+import io.replistore.raft.internal.data.propose.ForwardQueue.Forwarded;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Collects the outcomes of one forwarded message from this member's own apply. Whichever comes
+ * first reports all of them: the apply of the last command, or the leader's response.
+ */
+final class LocalOutcomes {
+  private final AwaitedWrites awaited;
+  private final Consumer<List<Outcome>> onAllApplied;
+  private final List<Slot> slots = new ArrayList<>();
+  private final AtomicBoolean isReported = new AtomicBoolean();
+
+  /** Apply thread only. */
+  private int appliedCount;
+
+  private final class Slot implements AwaitedWrites.Waiter {
+    private final Forwarded command;
+
+    /** Apply thread only. */
+    private @Nullable Outcome outcome;
+
+    Slot(Forwarded command) {
+      this.command = command;
+    }
+
+    @Override
+    public MemberId leader() {
+      return command.leader();
+    }
+
+    @Override
+    public void onApplied(Outcome applied) {
+      // Any other outcome belongs to one copy of the command, which may be an earlier attempt.
+      boolean isFinal = applied instanceof Outcome.Done || applied instanceof Outcome.Rejected;
+      if (isFinal && outcome == null) {
+        outcome = applied;
+        if (++appliedCount == slots.size() && claimReport()) {
+          onAllApplied.accept(
+              slots.stream().map(slot -> Objects.requireNonNull(slot.outcome)).toList());
+        }
+      }
+    }
+  }
+
+  private LocalOutcomes(AwaitedWrites awaited, Consumer<List<Outcome>> onAllApplied) {
+    this.awaited = awaited;
+    this.onAllApplied = onAllApplied;
+  }
+
+  /**
+   * Waits for this member to apply {@code batch}, unless one of its commands needs the response.
+   *
+   * @param onAllApplied gets the outcomes in the order of the batch, on the apply thread
+   */
+  static LocalOutcomes await(
+      AwaitedWrites awaited, List<Forwarded> batch, Consumer<List<Outcome>> onAllApplied) {
+    LocalOutcomes outcomes = new LocalOutcomes(awaited, onAllApplied);
+    if (batch.stream().allMatch(Forwarded::mayEndEarly)) {
+      // The list must be complete before the apply thread can find a slot.
+      batch.forEach(command -> outcomes.slots.add(outcomes.new Slot(command)));
+      outcomes.slots.forEach(slot -> awaited.add(slot.command.id(), slot));
+    }
+    return outcomes;
+  }
+
+  /** Stops waiting. Returns true to the first caller only, which must report the outcomes. */
+  boolean claimReport() {
+    boolean isFirst = isReported.compareAndSet(false, true);
+    if (isFirst) {
+      slots.forEach(slot -> awaited.remove(slot.command.id(), slot));
+    }
+    return isFirst;
+  }
+}
