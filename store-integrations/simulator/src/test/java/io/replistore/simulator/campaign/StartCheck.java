@@ -76,7 +76,13 @@ final class StartCheck {
   }
 
   void onOpening(String member) {
-    lives.forEach((one, life) -> life.ledTerm = one.name().equals(member) ? 0 : life.ledTerm);
+    lives.forEach(
+        (one, life) -> {
+          if (one.name().equals(member)) {
+            life.ledTerm = 0;
+            life.followedTerm = 0;
+          }
+        });
     openings.put(
         member, new Opening(simulation.elapsed(), ledger.history(), ledger.newest(), calmTerm()));
   }
@@ -97,7 +103,9 @@ final class StartCheck {
    * that leader before it has admitted one of them.
    */
   private boolean hasFollower(Life leader) {
-    return lives.values().stream().anyMatch(life -> life.followedTerm == leader.ledTerm);
+    return cluster.members().stream()
+        .filter(member -> member.isUp() && lives.containsKey(member))
+        .anyMatch(member -> lives.get(member).followedTerm == leader.ledTerm);
   }
 
   /** Called in the process of {@code member}, as soon as {@code open} has returned. */
