@@ -2,9 +2,12 @@ package io.replistore.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
+import io.replistore.api.StoreLimits;
 import io.replistore.api.cluster.MemberId;
+import io.replistore.api.cluster.TimingListener;
 import io.replistore.api.coordination.HeldLock;
 import io.replistore.api.kv.PutResult;
 import io.replistore.api.lease.LeaseId;
@@ -62,23 +65,50 @@ class EarlyCommitClusterTest {
     assertPutAndLockTake(1);
   }
 
-  /** The first two puts are sent alone, and the others wait for one of those. */
+  /** After a pause, the first puts are sent alone, and the others wait a round trip for those. */
   @Test
   void puts_inOneMessage_takeOneRoundTripAndGetTheirOwnResults() {
     start(3);
-    Duration began = simulation.elapsed();
 
-    List<CompletableFuture<PutResult>> puts =
-        IntStream.range(0, 20)
-            .mapToObj(i -> writer.store().async().kv().put("k" + i, "v"))
-            .toList();
+    assertRoundTrips(
+        2,
+        median(
+            () -> {
+              simulation.sleep(LATE);
+              return timeOf(this::putConcurrently);
+            }));
 
-    List<Revision> revisions = puts.stream().map(put -> put.join().revision()).toList();
-    assertRoundTrips(2, simulation.elapsed().minus(began));
+    List<Revision> revisions = putConcurrently();
     for (int i = 0; i < revisions.size(); i++) {
       assertThat(writer.store().kv().get("k" + i).find().orElseThrow().modRevision())
           .isEqualTo(revisions.get(i));
     }
+  }
+
+  /** A large write fills a batch, which the leader appends without waiting for its apply. */
+  @Test
+  void puts_leaderAppliesSlowly_areSlowedDownInsteadOfRejected() {
+    start(3, config -> config.limits(StoreLimits.builder().pendingRequestsMax(4).build()));
+    var unused =
+        leader
+            .store()
+            .monitoring()
+            .addTimingListener(
+                new TimingListener() {
+                  @Override
+                  public void onLogStep(LogStep step, long nanos) {
+                    if (step == LogStep.APPLY) {
+                      simulation.sleep(LATE);
+                    }
+                  }
+                });
+    Bytes value = Bytes.of(new byte[128 << 10]);
+
+    for (int i = 0; i < 20; i++) {
+      writer.store().kv().put("k", value);
+    }
+
+    assertThat(writer.store().kv().get("k").find().orElseThrow().version()).isEqualTo(20);
   }
 
   @Test
@@ -328,6 +358,14 @@ class EarlyCommitClusterTest {
 
   private PutResult put() {
     return writer.store().kv().put("k", "v");
+  }
+
+  private List<Revision> putConcurrently() {
+    List<CompletableFuture<PutResult>> puts =
+        IntStream.range(0, 20)
+            .mapToObj(i -> writer.store().async().kv().put("k" + i, "v"))
+            .toList();
+    return puts.stream().map(put -> put.join().revision()).toList();
   }
 
   private Duration timeOfLock() {

@@ -40,6 +40,7 @@ final class ForwardQueue {
   private final PeerCalls calls;
   private final RaftPort port;
   private final AwaitedWrites awaited;
+  private final EarlyEnds earlyEnds;
   private final MemberClock timing;
   private final Executor executor;
   private final RttEstimator rtt;
@@ -63,7 +64,7 @@ final class ForwardQueue {
   }
 
   /**
-   * A batch that the leader has responded to, whose callers wait for this member to apply their
+   * A batch that has its outcomes, whose callers may still wait for this member to apply their
    * writes. If applying takes long, for example during a snapshot, the next batch does not wait.
    */
   private final class PendingOutcome implements OpenRequests.Request {
@@ -120,10 +121,12 @@ final class ForwardQueue {
       PeerCalls calls,
       RaftPort port,
       AwaitedWrites awaited,
+      EarlyEnds earlyEnds,
       MemberClock timing,
       Executor executor) {
     this.port = port;
     this.awaited = awaited;
+    this.earlyEnds = earlyEnds;
     this.calls = calls;
     this.timing = timing;
     this.executor = executor;
@@ -150,7 +153,8 @@ final class ForwardQueue {
     long sentAt = timing.ticker().nanos();
     CompletableFuture<RpcCodec.Response> call = call(batch);
     LocalOutcomes local =
-        LocalOutcomes.await(awaited, batch, outcomes -> onApplied(batch, outcomes, inFlight));
+        LocalOutcomes.await(
+            awaited, earlyEnds, batch, outcomes -> onApplied(batch, outcomes, inFlight));
     CompletableFuture<?> unused =
         call.whenComplete(
             (response, error) -> {
@@ -159,7 +163,7 @@ final class ForwardQueue {
                 rtt.onResponse(leader, sentAt);
                 commit = done.commit();
               }
-              if (local.claimReport()) {
+              if (local.onCallEnded()) {
                 inFlight.expect(response instanceof RpcCodec.Response.Done ? batch.size() : 0);
                 end(inFlight, () -> reported(batch, response, error));
               }

@@ -13,10 +13,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the outcomes of one forwarded message from this member's own apply. Whichever comes
- * first reports all of them: the apply of the last command, or the leader's response.
+ * first reports all of them: the apply of the last command, or the leader's response. The response
+ * also does if too many writes have ended early already ({@link EarlyEnds}).
  */
 final class LocalOutcomes {
   private final AwaitedWrites awaited;
+  private final EarlyEnds earlyEnds;
+  private final List<Forwarded> batch;
   private final Consumer<List<Outcome>> onAllApplied;
   private final List<Slot> slots = new ArrayList<>();
   private final AtomicBoolean isReported = new AtomicBoolean();
@@ -45,16 +48,21 @@ final class LocalOutcomes {
       boolean isFinal = applied instanceof Outcome.Done || applied instanceof Outcome.Rejected;
       if (isFinal && outcome == null) {
         outcome = applied;
-        if (++appliedCount == slots.size() && claimReport()) {
-          onAllApplied.accept(
-              slots.stream().map(slot -> Objects.requireNonNull(slot.outcome)).toList());
+        if (++appliedCount == slots.size()) {
+          endEarly();
         }
       }
     }
   }
 
-  private LocalOutcomes(AwaitedWrites awaited, Consumer<List<Outcome>> onAllApplied) {
+  private LocalOutcomes(
+      AwaitedWrites awaited,
+      EarlyEnds earlyEnds,
+      List<Forwarded> batch,
+      Consumer<List<Outcome>> onAllApplied) {
     this.awaited = awaited;
+    this.earlyEnds = earlyEnds;
+    this.batch = batch;
     this.onAllApplied = onAllApplied;
   }
 
@@ -64,8 +72,11 @@ final class LocalOutcomes {
    * @param onAllApplied gets the outcomes in the order of the batch, on the apply thread
    */
   static LocalOutcomes await(
-      AwaitedWrites awaited, List<Forwarded> batch, Consumer<List<Outcome>> onAllApplied) {
-    LocalOutcomes outcomes = new LocalOutcomes(awaited, onAllApplied);
+      AwaitedWrites awaited,
+      EarlyEnds earlyEnds,
+      List<Forwarded> batch,
+      Consumer<List<Outcome>> onAllApplied) {
+    LocalOutcomes outcomes = new LocalOutcomes(awaited, earlyEnds, batch, onAllApplied);
     if (batch.stream().allMatch(Forwarded::mayEndEarly)) {
       // The list must be complete before the apply thread can find a slot.
       batch.forEach(command -> outcomes.slots.add(outcomes.new Slot(command)));
@@ -74,8 +85,33 @@ final class LocalOutcomes {
     return outcomes;
   }
 
-  /** Stops waiting. Returns true to the first caller only, which must report the outcomes. */
-  boolean claimReport() {
+  /**
+   * The leader has responded, or the call has failed. Called once.
+   *
+   * @return whether the caller must report the outcomes
+   */
+  boolean onCallEnded() {
+    boolean isFirst = claimReport();
+    if (!isFirst) {
+      earlyEnds.remove(batch);
+    }
+    return isFirst;
+  }
+
+  private void endEarly() {
+    if (!earlyEnds.tryAdd(batch)) {
+      return;
+    }
+    if (claimReport()) {
+      onAllApplied.accept(
+          slots.stream().map(slot -> Objects.requireNonNull(slot.outcome)).toList());
+    } else {
+      earlyEnds.remove(batch);
+    }
+  }
+
+  /** Stops waiting, and returns true to the first caller only. */
+  private boolean claimReport() {
     boolean isFirst = isReported.compareAndSet(false, true);
     if (isFirst) {
       slots.forEach(slot -> awaited.remove(slot.command.id(), slot));

@@ -101,9 +101,11 @@ public final class RaftProposer implements Proposer {
     this.pending = new OpenRequests<>(context.ticker(), MemberClock.GRACE);
     this.retries = context.timing().retries();
     this.log = new LogQueue(port, entryClock, context.timing(), retries.executor());
-    this.forwards =
-        new ForwardQueue(context.calls(), port, awaited, context.timing(), retries.executor());
     this.pendingMax = context.config().limits().pendingRequestsMax();
+    EarlyEnds earlyEnds = new EarlyEnds(() -> pendingMax - pendingCount.get());
+    this.forwards =
+        new ForwardQueue(
+            context.calls(), port, awaited, earlyEnds, context.timing(), retries.executor());
     leadership.addListener(this::onLeadership);
   }
 

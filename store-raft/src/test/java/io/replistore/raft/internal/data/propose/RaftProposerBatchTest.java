@@ -7,9 +7,12 @@ import static io.replistore.raft.internal.data.propose.ProposerFixture.THIRD;
 import static io.replistore.raft.internal.data.propose.ProposerFixture.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.NoSpaceException;
+import io.replistore.api.kv.Op;
+import io.replistore.api.kv.PutOptions;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.internal.common.value.Outcome;
 import io.replistore.core.internal.engine.request.Proposal;
@@ -155,6 +158,41 @@ class RaftProposerBatchTest {
     assertThat(waiterOf(1)).isNull();
   }
 
+  /** Of the 100 pending requests, a 32nd may have ended without a response. */
+  @Test
+  void propose_leaderDoesNotRespond_fewWritesEndBeforeItDoes() {
+    leadership.follow(OTHER, 3);
+    for (int i = 0; i < 3; i++) {
+      assertThat(forwardAndApply(COMMAND)).isDone();
+    }
+    assertThat(forwardAndApply(COMMAND)).isNotDone();
+
+    calls.calls.get(0).done(OUTCOME);
+
+    assertThat(forwardAndApply(COMMAND)).isDone();
+  }
+
+  @Test
+  void propose_leaderDoesNotRespond_oneLargeWriteEndsBeforeItDoes() {
+    leadership.follow(OTHER, 3);
+    Bytes value = Bytes.of(new byte[Batcher.BYTES_MAX]);
+    Command large = new Command.Put(new Op.Put(Bytes.utf8("k"), value, PutOptions.DEFAULT), 0);
+    assertThat(forwardAndApply(large)).isDone();
+    CompletableFuture<Outcome> second = forwardAndApply(large);
+    assertThat(second).isNotDone();
+
+    List.copyOf(calls.calls).forEach(call -> call.done(OUTCOME));
+
+    assertThat(second).isCompletedWithValue(OUTCOME);
+    assertThat(forwardAndApply(large)).isDone();
+  }
+
+  private CompletableFuture<Outcome> forwardAndApply(Command command) {
+    CompletableFuture<Outcome> future = busy.propose(new Proposal(command, TIMEOUT));
+    Objects.requireNonNull(waiterOf(calls.last().payload())).onApplied(OUTCOME);
+    return future;
+  }
+
   private List<CompletableFuture<Outcome>> forwardInOneMessage(Command... commands) {
     leadership.follow(OTHER, 3);
     assertThat(proposeTwoAnd(0)).isEmpty();
@@ -171,7 +209,10 @@ class RaftProposerBatchTest {
 
   /** The waiter for the command at {@code position} of the last message. */
   private AwaitedWrites.Waiter waiterOf(int position) {
-    byte[] command = RpcCodec.decodeAll(calls.last().payload()).get(position);
+    return waiterOf(RpcCodec.decodeAll(calls.last().payload()).get(position));
+  }
+
+  private AwaitedWrites.Waiter waiterOf(byte[] command) {
     return busy.awaited().find(CommandCodec.decode(command).requestId());
   }
 
