@@ -65,20 +65,18 @@ class EarlyCommitClusterTest {
     assertPutAndLockTake(1);
   }
 
-  /** After a pause, the first puts are sent alone, and the others wait a round trip for those. */
+  /** The first puts are sent alone, and the others wait for those and then share a message. */
   @Test
-  void puts_inOneMessage_takeOneRoundTripAndGetTheirOwnResults() {
+  void puts_inOneMessage_getTheirOwnResultsBeforeTheLeaderCommits() {
     start(3);
 
-    assertRoundTrips(
-        2,
-        median(
-            () -> {
-              simulation.sleep(LATE);
-              return timeOf(this::putConcurrently);
-            }));
+    List<CompletableFuture<PutResult>> puts =
+        IntStream.range(0, 20)
+            .mapToObj(i -> writer.store().async().kv().put("k" + i, "v"))
+            .toList();
+    List<Revision> revisions = puts.stream().map(put -> put.join().revision()).toList();
 
-    List<Revision> revisions = putConcurrently();
+    assertThat(progressOf(leader).committedIndex()).isLessThan(progressOf(writer).committedIndex());
     for (int i = 0; i < revisions.size(); i++) {
       assertThat(writer.store().kv().get("k" + i).find().orElseThrow().modRevision())
           .isEqualTo(revisions.get(i));
@@ -358,14 +356,6 @@ class EarlyCommitClusterTest {
 
   private PutResult put() {
     return writer.store().kv().put("k", "v");
-  }
-
-  private List<Revision> putConcurrently() {
-    List<CompletableFuture<PutResult>> puts =
-        IntStream.range(0, 20)
-            .mapToObj(i -> writer.store().async().kv().put("k" + i, "v"))
-            .toList();
-    return puts.stream().map(put -> put.join().revision()).toList();
   }
 
   private Duration timeOfLock() {
