@@ -6,12 +6,15 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.core.NeedsProcesses;
 import io.replistore.simulator.Simulated;
+import io.replistore.simulator.Simulation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Members that come back at other addresses, as pods and containers do. */
 @Simulated(seeds = 1)
@@ -117,6 +120,31 @@ class MovedMembersTest extends MovedMembersFixture {
 
     write(stores.get(1), "2");
     awaitTable(moved);
+  }
+
+  /** The member table of the returning member has only addresses that refuse connections. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void open_allOthersHaveMoved_hasEveryAcknowledgedWrite(boolean discovers) {
+    List<String> all = freeAddresses(5);
+    List<String> before = all.subList(0, 3);
+    openAll(before);
+    write(stores.get(0), "1");
+    awaitTable(before);
+    closeAll();
+    List<String> after = List.of(all.get(0), all.get(3), all.get(4));
+    stores.add(open(1, after));
+    stores.add(open(2, after));
+    write(stores.get(0), "2");
+    Simulation.current().sleep(Duration.ofSeconds(10)); // The others now call it only rarely.
+
+    ReplicatedStore returned =
+        discovers
+            ? RaftStore.open(config(0, before).discover(() -> after).build())
+            : open(0, after);
+    stores.add(returned);
+
+    assertThat(returned.kv().get("k", o -> o.serializable()).utf8()).isEqualTo("2");
   }
 
   @Test

@@ -10,6 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
@@ -30,7 +32,7 @@ public final class MemberAddresses {
   private final Function<MemberId, Optional<List<String>>> written;
   private final Map<MemberId, Whereabouts> known = new ConcurrentHashMap<>();
   private volatile List<String> discovered = List.of();
-  private volatile boolean hasDiscovered;
+  private final CompletableFuture<Void> firstDiscovery = new CompletableFuture<>();
   private volatile Predicate<String> avoided = address -> false;
 
   /**
@@ -125,6 +127,14 @@ public final class MemberAddresses {
         : Optional.of(new ArrayList<>(all).get(about.missed % all.size()));
   }
 
+  /** A member's addresses in the table and in the configuration, except for avoided ones. */
+  public List<String> written(MemberId id) {
+    return written.apply(id).orElse(List.of()).stream()
+        .distinct()
+        .filter(avoided.negate())
+        .toList();
+  }
+
   /** Keeps this member from contacting the {@code addresses}, however it learns of them. */
   public void avoid(Predicate<String> addresses) {
     avoided = addresses;
@@ -162,12 +172,17 @@ public final class MemberAddresses {
   /** Records discovered {@code addresses}, which may belong to any member. */
   public void onDiscovered(List<String> addresses) {
     discovered = List.copyOf(addresses);
-    hasDiscovered = true;
+    firstDiscovery.complete(null);
   }
 
   /** Whether discovery has returned a result, even an empty one. */
   public boolean hasDiscovered() {
-    return hasDiscovered;
+    return firstDiscovery.isDone();
+  }
+
+  /** Completes when discovery has returned a result, on the thread that has run it. */
+  public CompletionStage<Void> firstDiscovery() {
+    return firstDiscovery;
   }
 
   /** The discovered addresses, which may belong to any member. */

@@ -12,8 +12,10 @@ import io.replistore.raft.internal.common.wire.PeerCall;
 import io.replistore.raft.internal.common.wire.ReportResponse;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** Asks every instance that a starting member knows whether its cluster has a leader. */
@@ -22,7 +24,7 @@ public final class LeaderSearch {
   public enum Result {
     /** No instance that responds has data. */
     NO_CLUSTER,
-    /** An election may be under way, or discovery has not responded yet. */
+    /** An election may be under way. */
     UNDECIDED,
     LEADER
   }
@@ -37,18 +39,34 @@ public final class LeaderSearch {
     this.prober = prober;
   }
 
-  /** Completes with the first report of a leader, or after all responses. Never fails. */
+  /**
+   * Completes with the first report of a leader, or after all responses, including the first one of
+   * the discovery. Never fails.
+   */
   public CompletableFuture<Result> run(Duration limit) {
     boolean leadsAlone = members.isOnlyVoter() && prober.self().committedIndex() > 0;
     if (leadsAlone || context.leadership().view().leader() != null) {
       return CompletableFuture.completedFuture(Result.LEADER);
     }
-    // Read first: a result that arrives in between must not look like one without addresses.
-    boolean awaitsDiscovery = needsDiscovery() && !members.addresses().hasDiscovered();
+    List<CompletableFuture<Result>> results = new ArrayList<>();
+    for (MemberId id : members.contacts()) {
+      targetsOf(id).forEach(target -> results.add(askMember(target, limit)));
+    }
+    if (context.config().discovery().isPresent()) {
+      results.add(
+          members
+              .addresses()
+              .firstDiscovery()
+              .thenCompose(found -> askDiscovered(limit))
+              .toCompletableFuture());
+    }
+    return bestOf(results);
+  }
+
+  private static CompletableFuture<Result> bestOf(List<CompletableFuture<Result>> results) {
     CompletableFuture<Result> result = new CompletableFuture<>();
-    CompletableFuture<Result> best =
-        CompletableFuture.completedFuture(awaitsDiscovery ? Result.UNDECIDED : Result.NO_CLUSTER);
-    for (CompletableFuture<Result> reported : ask(limit)) {
+    CompletableFuture<Result> best = CompletableFuture.completedFuture(Result.NO_CLUSTER);
+    for (CompletableFuture<Result> reported : results) {
       CompletableFuture<?> unused =
           reported.thenApply(one -> one == Result.LEADER && result.complete(one));
       best = best.thenCombine(reported, (one, other) -> one.compareTo(other) > 0 ? one : other);
@@ -57,25 +75,33 @@ public final class LeaderSearch {
     return result;
   }
 
-  /** A member that has moved is isolated for up to 3 s, and must find the leader meanwhile. */
-  private List<CompletableFuture<Result>> ask(Duration limit) {
-    List<CompletableFuture<Result>> results = new ArrayList<>();
-    for (MemberId id : members.contacts()) {
-      if (members.isolation().isOn()) {
-        members
-            .addresses()
-            .next(id)
-            .ifPresent(at -> results.add(askMember(new Target(id, at, true), limit)));
-      } else {
-        results.add(askMember(Target.member(id), limit));
-      }
+  /**
+   * A connection tries one address at a time, but the peer may have moved to another one. A member
+   * that has itself moved is isolated for up to 3 s, and must find the leader without connections.
+   */
+  private List<Target> targetsOf(MemberId id) {
+    Set<String> addresses = new LinkedHashSet<>(members.addresses().written(id));
+    members.addresses().next(id).ifPresent(addresses::add);
+    boolean isConnectable = !members.isolation().isOn();
+    List<Target> targets = new ArrayList<>();
+    if (isConnectable) {
+      targets.add(Target.member(id));
     }
-    if (needsDiscovery()) {
-      members.addresses().discovered().stream()
-          .filter(address -> !address.equals(members.selfAddress()))
-          .forEach(address -> results.add(askAnyInstance(address, limit)));
+    if (!isConnectable || addresses.size() > 1) {
+      addresses.forEach(address -> targets.add(new Target(id, address, true)));
     }
-    return results;
+    return targets;
+  }
+
+  private CompletableFuture<Result> askDiscovered(Duration limit) {
+    Set<String> addresses = new LinkedHashSet<>(members.addresses().discovered());
+    addresses.remove(members.selfAddress());
+    if (!members.table().isEmpty() && !members.isolation().isOn()) {
+      addresses.removeIf(members.addresses()::isAvoided);
+      // These are asked by name, which costs the leader less.
+      members.contacts().forEach(id -> members.addresses().written(id).forEach(addresses::remove));
+    }
+    return bestOf(addresses.stream().map(address -> askAnyInstance(address, limit)).toList());
   }
 
   private CompletableFuture<Result> askMember(Target member, Duration limit) {
@@ -101,12 +127,6 @@ public final class LeaderSearch {
                 Futures.cause(error) instanceof PeerCalls.NotSentException
                     ? Result.NO_CLUSTER
                     : Result.UNDECIDED);
-  }
-
-  /** Otherwise the member table names the peers. */
-  private boolean needsDiscovery() {
-    return context.config().discovery().isPresent()
-        && (members.table().isEmpty() || members.isolation().isOn());
   }
 
   private static Result resultOf(ReportResponse response) {
