@@ -29,6 +29,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
+import org.openqa.selenium.WebElement;
 import org.openqa.selenium.logging.LogEntry;
 import org.openqa.selenium.logging.LogType;
 
@@ -80,6 +81,15 @@ class ConsoleBrowserTest {
 
   private static void click(String text) {
     browser.driver().findElement(By.linkText(text)).click();
+  }
+
+  @Test
+  void navigation_startsWithTheStoresPages() {
+    go("");
+    awaitText("header nav [aria-current]", "Overview");
+    assertThat(browser.driver().findElements(By.cssSelector("header nav a")))
+        .extracting(WebElement::getText)
+        .startsWith("Overview", "Keys", "Watch", "Leases", "Usage");
   }
 
   @Test

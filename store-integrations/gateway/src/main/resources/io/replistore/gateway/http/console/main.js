@@ -19,16 +19,16 @@ const EVERY_MILLIS = 5_000;
 
 const views = {
   overview: overview(),
+  keys: keys(),
+  watch: watch(),
+  leases: leases(),
+  usage: usage(),
   locks: locks(),
   elections: elections(),
   jobs: jobs(),
   partitions: partitions(),
   queues: queues(),
   configurations: configurations(),
-  usage: usage(),
-  keys: keys(),
-  watch: watch(),
-  leases: leases(),
 };
 const main = document.querySelector("main");
 const offline = document.querySelector("#offline");

@@ -1,4 +1,4 @@
-// The overview page: problems first, then the members, this member's metrics, and the store's totals.
+// The overview page: problems first, then the members, this member's metrics, the store's totals, and the recipes.
 
 import { notes, tiles, warnings } from "./application.js";
 import { chart } from "./charts.js";
@@ -142,7 +142,7 @@ export function overview() {
   return {
     element: el("div", { class: "overview" }, top, grid, bottom),
     update(state) {
-      top.replaceChildren(headline(state), tiles(state.application), members(state));
+      top.replaceChildren(headline(state), members(state));
       grid.hidden = false;
       const minutes = Math.max(2, Math.ceil((state.figures.length * state.everySeconds) / 60));
       title.textContent = `Last ${minutes} minutes` + (state.members.length > 1 ? ` on ${state.self}` : "");
@@ -150,7 +150,7 @@ export function overview() {
         each.update(state.figures.map(each.value), state.everySeconds);
       }
       newest = newestBackup(newest, state);
-      bottom.replaceChildren(facts(state, newest));
+      bottom.replaceChildren(facts(state, newest), tiles(state.application));
     },
   };
 }
