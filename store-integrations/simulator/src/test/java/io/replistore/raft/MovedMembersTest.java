@@ -128,23 +128,19 @@ class MovedMembersTest extends MovedMembersFixture {
   void open_allOthersHaveMoved_hasEveryAcknowledgedWrite(boolean discovers) {
     List<String> all = freeAddresses(5);
     List<String> before = all.subList(0, 3);
-    openAll(before);
-    write(stores.get(0), "1");
-    awaitTable(before);
-    closeAll();
     List<String> after = List.of(all.get(0), all.get(3), all.get(4));
-    stores.add(open(1, after));
-    stores.add(open(2, after));
-    write(stores.get(0), "2");
-    Simulation.current().sleep(Duration.ofSeconds(10)); // The others now call it only rarely.
+    writeWithoutFirstMember(before, after);
 
-    ReplicatedStore returned =
-        discovers
-            ? RaftStore.open(config(0, before).discover(() -> after).build())
-            : open(0, after);
-    stores.add(returned);
+    assertOpensUpToDate(discovers ? config(0, before).discover(() -> after) : config(0, after));
+  }
 
-    assertThat(returned.kv().get("k", o -> o.serializable()).utf8()).isEqualTo("2");
+  @Test
+  void open_othersHaveSwappedAddresses_hasEveryAcknowledgedWrite() {
+    List<String> before = freeAddresses(3);
+    List<String> after = List.of(before.get(0), before.get(2), before.get(1));
+    writeWithoutFirstMember(before, after);
+
+    assertOpensUpToDate(config(0, before).discover(() -> after));
   }
 
   @Test
@@ -167,5 +163,22 @@ class MovedMembersTest extends MovedMembersFixture {
 
     awaitTable(all);
     assertThat(joining.kv().get("k", o -> o.timeout(LONG)).utf8()).isEqualTo("1");
+  }
+
+  private void writeWithoutFirstMember(List<String> before, List<String> after) {
+    openAll(before);
+    write(stores.get(0), "1");
+    awaitTable(before);
+    closeAll();
+    stores.add(open(1, after));
+    stores.add(open(2, after));
+    write(stores.get(0), "2");
+    Simulation.current().sleep(Duration.ofSeconds(10)); // The others now call it only rarely.
+  }
+
+  private void assertOpensUpToDate(RaftStoreConfig.Builder config) {
+    ReplicatedStore returned = RaftStore.open(config.build());
+    stores.add(returned);
+    assertThat(returned.kv().get("k", o -> o.serializable()).utf8()).isEqualTo("2");
   }
 }

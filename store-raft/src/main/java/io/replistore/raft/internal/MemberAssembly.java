@@ -78,6 +78,7 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
   private final MemberContext context;
   private final MemberNode node;
   private final Prober prober;
+  private final LeaderSearch leaderSearch;
   private final CloneCheck clones;
   private final NodeLauncher launcher;
   private final MemberSnapshots snapshots;
@@ -124,6 +125,7 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
               base.lifecycle());
       node = new MemberNode(context, state, new CommitMarks(disk.commitMarks()), base.onObsolete());
       prober = new Prober(context, peers, node);
+      leaderSearch = new LeaderSearch(context, prober);
       clones = new CloneCheck(context, prober, disk::recordClone, this::onClone);
       launcher = new NodeLauncher(context, base, clusterId, this::wiring);
       snapshots =
@@ -363,7 +365,7 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
   }
 
   LeaderSearch leaderSearch() {
-    return new LeaderSearch(context, prober);
+    return leaderSearch;
   }
 
   ClusterParts cluster() {

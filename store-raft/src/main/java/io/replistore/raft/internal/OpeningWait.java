@@ -24,7 +24,7 @@ final class OpeningWait {
   /** Enough for a failover, and short enough for a program that opens its members in turn. */
   private static final Duration SEARCH_TIME = Duration.ofSeconds(1);
 
-  private static final Duration SEARCH_PAUSE = Duration.ofMillis(50);
+  private static final Duration SEARCH_INTERVAL = Duration.ofMillis(50);
   private static final Duration POLL = Duration.ofMillis(5);
 
   private final RaftStoreConfig config;
@@ -54,11 +54,12 @@ final class OpeningWait {
   }
 
   private boolean findsLeader(Deadline overall) throws InterruptedException {
-    Deadline own = Deadline.inRealTime(SEARCH_TIME);
-    Deadline deadline = Deadline.ORDER.compare(own, overall) < 0 ? own : overall;
+    Deadline deadline = earlierOf(Deadline.inRealTime(SEARCH_TIME), overall);
     while (!deadline.isOver() && mayCatchUp()) {
+      // A silent address must not keep the search from asking the other ones again.
+      Deadline pass = earlierOf(Deadline.inRealTime(SEARCH_INTERVAL), deadline);
       LeaderSearch.Result result =
-          await(member.assembly().leaderSearch().run(deadline.left()), deadline)
+          await(member.assembly().leaderSearch().run(deadline.left()), pass)
               .orElse(LeaderSearch.Result.UNDECIDED);
       if (result == LeaderSearch.Result.LEADER) {
         return true;
@@ -66,7 +67,7 @@ final class OpeningWait {
       if (result == LeaderSearch.Result.NO_CLUSTER && !deadline.isOver()) {
         return false;
       }
-      sleep(SEARCH_PAUSE);
+      sleep(pass.left());
     }
     if (mayCatchUp()) {
       log.info(
@@ -75,6 +76,10 @@ final class OpeningWait {
           config.self());
     }
     return false;
+  }
+
+  private static Deadline earlierOf(Deadline one, Deadline other) {
+    return Deadline.ORDER.compare(one, other) < 0 ? one : other;
   }
 
   private boolean catchesUp(Deadline deadline) throws InterruptedException {
@@ -107,6 +112,6 @@ final class OpeningWait {
   }
 
   private static void sleep(Duration pause) throws InterruptedException {
-    Thread.sleep(pause.toMillis());
+    TimeUnit.NANOSECONDS.sleep(pause.toNanos());
   }
 }

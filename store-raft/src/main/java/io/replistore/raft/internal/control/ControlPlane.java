@@ -144,6 +144,7 @@ public final class ControlPlane implements ControlLoop.Round {
   /** Starts the loop, after {@link #startMember}. */
   public void start() {
     loop.start();
+    membership.discoverSoon();
     membership.resumeChange();
   }
 

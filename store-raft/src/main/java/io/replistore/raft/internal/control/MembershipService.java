@@ -129,6 +129,11 @@ final class MembershipService {
     }
   }
 
+  /** Runs the discovery now, because silent peers can delay the first round. Any thread. */
+  void discoverSoon() {
+    loop.execute(lookup::check);
+  }
+
   /** On the leader, continues the change that the member table calls for. Any thread. */
   void resumeChange() {
     driver.wake();

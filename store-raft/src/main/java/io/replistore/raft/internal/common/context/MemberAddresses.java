@@ -10,8 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
@@ -32,7 +30,7 @@ public final class MemberAddresses {
   private final Function<MemberId, Optional<List<String>>> written;
   private final Map<MemberId, Whereabouts> known = new ConcurrentHashMap<>();
   private volatile List<String> discovered = List.of();
-  private final CompletableFuture<Void> firstDiscovery = new CompletableFuture<>();
+  private volatile boolean hasDiscovered;
   private volatile Predicate<String> avoided = address -> false;
 
   /**
@@ -172,17 +170,12 @@ public final class MemberAddresses {
   /** Records discovered {@code addresses}, which may belong to any member. */
   public void onDiscovered(List<String> addresses) {
     discovered = List.copyOf(addresses);
-    firstDiscovery.complete(null);
+    hasDiscovered = true;
   }
 
   /** Whether discovery has returned a result, even an empty one. */
   public boolean hasDiscovered() {
-    return firstDiscovery.isDone();
-  }
-
-  /** Completes when discovery has returned a result, on the thread that has run it. */
-  public CompletionStage<Void> firstDiscovery() {
-    return firstDiscovery;
+    return hasDiscovered;
   }
 
   /** The discovered addresses, which may belong to any member. */

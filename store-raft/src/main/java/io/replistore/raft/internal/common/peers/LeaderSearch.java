@@ -12,19 +12,25 @@ import io.replistore.raft.internal.common.wire.PeerCall;
 import io.replistore.raft.internal.common.wire.ReportResponse;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
-/** Asks every instance that a starting member knows whether its cluster has a leader. */
+/**
+ * Asks every instance that a starting member knows whether its cluster has a leader. Only for the
+ * thread that opens the member.
+ */
 public final class LeaderSearch {
   /** In ascending order of precedence. */
   public enum Result {
     /** No instance that responds has data. */
     NO_CLUSTER,
-    /** An election may be under way. */
+    /** An election may be under way, or discovery has not responded yet. */
     UNDECIDED,
     LEADER
   }
@@ -33,6 +39,9 @@ public final class LeaderSearch {
   private final Members members;
   private final Prober prober;
 
+  /** The last request to each target. */
+  private final Map<Target, CompletableFuture<Result>> requests = new HashMap<>();
+
   public LeaderSearch(MemberContext context, Prober prober) {
     this.context = context;
     this.members = context.members();
@@ -40,8 +49,8 @@ public final class LeaderSearch {
   }
 
   /**
-   * Completes with the first report of a leader, or after all responses, including the first one of
-   * the discovery. Never fails.
+   * Completes with the first report of a leader, or after all responses. Never fails. The caller
+   * need not wait for that before the next run, which reuses the requests that are still open.
    */
   public CompletableFuture<Result> run(Duration limit) {
     boolean leadsAlone = members.isOnlyVoter() && prober.self().committedIndex() > 0;
@@ -49,18 +58,27 @@ public final class LeaderSearch {
       return CompletableFuture.completedFuture(Result.LEADER);
     }
     List<CompletableFuture<Result>> results = new ArrayList<>();
+    // Read first: a result that arrives in between must not look like one without addresses.
+    if (context.config().discovery().isPresent() && !members.addresses().hasDiscovered()) {
+      results.add(CompletableFuture.completedFuture(Result.UNDECIDED));
+    }
     for (MemberId id : members.contacts()) {
-      targetsOf(id).forEach(target -> results.add(askMember(target, limit)));
+      targetsOf(id).forEach(target -> results.add(ask(target, one -> askMember(one, limit))));
     }
-    if (context.config().discovery().isPresent()) {
-      results.add(
-          members
-              .addresses()
-              .firstDiscovery()
-              .thenCompose(found -> askDiscovered(limit))
-              .toCompletableFuture());
-    }
+    discoveredTargets()
+        .forEach(target -> results.add(ask(target, one -> askAnyInstance(one, limit))));
     return bestOf(results);
+  }
+
+  private CompletableFuture<Result> ask(
+      Target target, Function<Target, CompletableFuture<Result>> request) {
+    CompletableFuture<Result> last = requests.get(target);
+    if (last != null && (!last.isDone() || last.join() == Result.LEADER)) {
+      return last;
+    }
+    CompletableFuture<Result> next = request.apply(target);
+    requests.put(target, next);
+    return next;
   }
 
   private static CompletableFuture<Result> bestOf(List<CompletableFuture<Result>> results) {
@@ -93,15 +111,13 @@ public final class LeaderSearch {
     return targets;
   }
 
-  private CompletableFuture<Result> askDiscovered(Duration limit) {
-    Set<String> addresses = new LinkedHashSet<>(members.addresses().discovered());
-    addresses.remove(members.selfAddress());
-    if (!members.table().isEmpty() && !members.isolation().isOn()) {
-      addresses.removeIf(members.addresses()::isAvoided);
-      // These are asked by name, which costs the leader less.
-      members.contacts().forEach(id -> members.addresses().written(id).forEach(addresses::remove));
-    }
-    return bestOf(addresses.stream().map(address -> askAnyInstance(address, limit)).toList());
+  /** Includes the addresses of the member table, because members may have swapped those. */
+  private List<Target> discoveredTargets() {
+    return members.addresses().discovered().stream()
+        .filter(address -> !address.equals(members.selfAddress()))
+        .filter(address -> members.isolation().isOn() || !members.addresses().isAvoided(address))
+        .map(address -> new Target(HeaderProbe.ANY, address, true))
+        .toList();
   }
 
   private CompletableFuture<Result> askMember(Target member, Duration limit) {
@@ -113,14 +129,10 @@ public final class LeaderSearch {
   /**
    * A report needs the instance's name, but any instance relays the health that its leader sees.
    */
-  private CompletableFuture<Result> askAnyInstance(String address, Duration limit) {
+  private CompletableFuture<Result> askAnyInstance(Target instance, Duration limit) {
     return context
         .calls()
-        .call(
-            new Target(HeaderProbe.ANY, address, true),
-            PeerCall.RELAYED_HEALTH,
-            PeerCall.Empty.VALUE,
-            limit)
+        .call(instance, PeerCall.RELAYED_HEALTH, PeerCall.Empty.VALUE, limit)
         .thenApply(health -> Result.LEADER)
         .exceptionally(
             error ->
