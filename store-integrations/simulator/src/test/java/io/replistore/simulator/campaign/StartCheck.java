@@ -63,6 +63,9 @@ final class StartCheck {
     private long followedTerm;
     private Revision stored = Revision.ZERO;
 
+    /** Also set if a later process that never opened has lost power. */
+    private boolean endedInPowerFailure;
+
     Life(SimulatedMember member) {
       failedWrites = Internals.failedWrites(member);
     }
@@ -81,6 +84,8 @@ final class StartCheck {
           if (one.name().equals(member)) {
             life.ledTerm = 0;
             life.followedTerm = 0;
+            // Noted here, because this process may be killed before it has opened.
+            life.endedInPowerFailure |= Internals.hasLostPower(one);
           }
         });
     openings.put(
@@ -149,7 +154,7 @@ final class StartCheck {
 
   private static boolean hasKeptItsFiles(SimulatedMember member, Life last) {
     return !Internals.isDamaged(member)
-        && !Internals.hasLostPower(member)
+        && !last.endedInPowerFailure
         && Internals.failedWrites(member) == last.failedWrites;
   }
 
