@@ -1144,8 +1144,9 @@ public final class RaftStoreConfig {
      * </ul>
      *
      * <p>The member deletes {@code damaged} at once if the volume has less than twice its size
-     * free. One of fewer than three voters stops instead of repairing itself; with {@link #voters}
-     * of 3 or more, one of two voters waits for a repair.
+     * free. One of fewer than three voters stops instead of repairing itself. One of two voters
+     * waits for a repair if a third is expected: with {@link #voters} of 3 or more, or with a
+     * learner and at least three peers.
      *
      * @since 0.3.0
      */

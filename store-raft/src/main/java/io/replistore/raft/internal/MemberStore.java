@@ -385,6 +385,11 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
   }
 
   @Override
+  public boolean hasLearners() {
+    return !assembly().members().learners().isEmpty();
+  }
+
+  @Override
   public CompletableFuture<PeerReports> collectReports() {
     return assembly().control().collector().collectReports();
   }

@@ -20,6 +20,7 @@ import io.replistore.raft.Discovery;
 import io.replistore.raft.RaftStore;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.simulator.Internals;
+import io.replistore.simulator.ProcessDownException;
 import io.replistore.simulator.Simulated;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.SimulatedMember;
@@ -40,6 +41,9 @@ import org.junit.jupiter.api.Test;
 @NeedsProcesses
 class OperationsRegressionTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+  /** Long enough for each member to flush a change of its member table. */
+  private static final Duration TABLE_FLUSH = Duration.ofSeconds(5);
 
   @Test
   void snapshot_leaderWasAddedWhileTheFollowerWasDown_catchesUp(Simulation simulation) {
@@ -106,6 +110,68 @@ class OperationsRegressionTest {
     simulation.sleep(Duration.ofSeconds(70));
 
     assertThatThrownBy(() -> a.store().kv().get("k")).isInstanceOf(MemberRemovedException.class);
+  }
+
+  /** Starts with this number of peers, and leaves the voters a and b, of which a leads. */
+  private static SimulatedCluster twoVoters(Simulation simulation, int peers) {
+    SimulatedCluster cluster = simulation.cluster(o -> o.size(peers));
+    cluster.awaitHealthy();
+    ReplicatedStore store = cluster.member("a").store();
+    store.cluster().transferLeadership(MemberId.of("a"));
+    if (peers == 3) {
+      store.cluster().membership().remove(MemberId.of("c"));
+      cluster.retire(cluster.member("c"));
+    }
+    return cluster;
+  }
+
+  private static void addLearner(SimulatedCluster cluster) {
+    String address = cluster.join("d", config -> config).address();
+    cluster.member("a").store().cluster().membership().addLearner(MemberId.of("d"), address);
+  }
+
+  private static void restartDamaged(Simulation simulation, SimulatedMember member) {
+    Internals.crash(member, /* losesPower= */ false);
+    new DataFiles(simulation, member).delete("log/CURRENT");
+    member.restart();
+    simulation.sleep(TIMEOUT);
+  }
+
+  @Test
+  void reopen_damagedJustAfterAReplacement_repairsItself(Simulation simulation) {
+    SimulatedCluster cluster = twoVoters(simulation, 3);
+    addLearner(cluster);
+    simulation.sleep(TABLE_FLUSH);
+    cluster.member("a").store().cluster().membership().promote(MemberId.of("d"));
+    cluster.member("a").store().kv().put("k", "newest");
+    SimulatedMember b = cluster.member("b");
+
+    restartDamaged(simulation, b);
+
+    assertThat(b.store().monitoring().repairs()).isOne();
+    assertThat(b.store().kv().get("k").utf8()).isEqualTo("newest");
+  }
+
+  @Test
+  void reopen_damagedAmongTwoPeersAndALearner_stops(Simulation simulation) {
+    SimulatedCluster cluster = twoVoters(simulation, 2);
+    addLearner(cluster);
+
+    assertStopsIfDamaged(simulation, cluster.member("b"));
+  }
+
+  @Test
+  void reopen_damagedAfterShrinkingToTwoVoters_stops(Simulation simulation) {
+    assertStopsIfDamaged(simulation, twoVoters(simulation, 3).member("b"));
+  }
+
+  private static void assertStopsIfDamaged(Simulation simulation, SimulatedMember member) {
+    simulation.sleep(TABLE_FLUSH);
+    restartDamaged(simulation, member);
+
+    assertThatThrownBy(member::store)
+        .isInstanceOf(ProcessDownException.class)
+        .hasMessageContaining("the Raft log is missing");
   }
 
   @Test

@@ -88,6 +88,8 @@ public final class Supervisor implements AutoCloseable {
      */
     List<MemberId> voters();
 
+    boolean hasLearners();
+
     CompletableFuture<PeerReports> collectReports();
 
     /** Fails the pending requests and stops the Raft node. Idempotent. */
@@ -260,14 +262,19 @@ public final class Supervisor implements AutoCloseable {
   }
 
   /**
-   * The table may be old or lost. A member that joins by discovery then knows no voter, and the
-   * autopilot may have been between two steps. {@link RepairPolicy} decides from current reports.
+   * The table may be old or lost. A member that joins by discovery then knows no voter, and a
+   * replacement may have been between two steps. {@link RepairPolicy} decides from current reports.
    */
   private boolean mayHaveHealthyMajority() {
     List<MemberId> voters = member.voters();
     return voters.isEmpty()
         || RepairPolicy.isPossible(config.self(), voters)
-        || (voters.size() == 2 && config.voters().orElse(0) >= 3);
+        || (voters.size() == 2 && expectsThirdVoter());
+  }
+
+  /** The autopilot adds that voter by itself. Otherwise an operator may have promoted a learner. */
+  private boolean expectsThirdVoter() {
+    return config.voters().orElse(0) >= 3 || (config.peers().size() >= 3 && member.hasLearners());
   }
 
   /**
