@@ -32,6 +32,7 @@ public final class SimulatedMember extends SimulatedProcess {
 
   /** The launched application, once it has started. */
   private @Nullable AutoCloseable launched;
+  private boolean isStopping;
 
   SimulatedMember(
       Simulation simulation,
@@ -52,6 +53,7 @@ public final class SimulatedMember extends SimulatedProcess {
   void start() {
     store = null;
     launched = null;
+    isStopping = false;
     super.start();
   }
 
@@ -131,6 +133,7 @@ public final class SimulatedMember extends SimulatedProcess {
     try {
       ReplicatedStore open = store();
       AutoCloseable closing = launched == null ? open : launched;
+      isStopping = true;
       simulation.note(name() + " closes its " + (launched == null ? "store" : "application"));
       var unused =
           call(
@@ -142,6 +145,11 @@ public final class SimulatedMember extends SimulatedProcess {
     } catch (ProcessDownException e) {
       // It is down, which is the goal.
     }
+  }
+
+  /** Whether {@link #stop} has begun to close the store of its latest process. */
+  boolean isStopping() {
+    return isStopping;
   }
 
   /** Its status; empty unless it is running with an open store. */

@@ -97,6 +97,11 @@ public final class Internals {
     return process.hasLostPower();
   }
 
+  /** Whether {@code member} has begun to close its store. */
+  public static boolean isStopping(SimulatedMember member) {
+    return member.isStopping();
+  }
+
   /** Whether no fault affects the network or one of the running {@code processes}. */
   public static boolean isCalm(Simulation simulation, List<? extends SimulatedProcess> processes) {
     return !simulation.network().isFaulty()

@@ -96,6 +96,8 @@ final class StartCheck {
   private Optional<Term> calmTerm() {
     return cluster.members().stream()
         .filter(member -> member.isUp() && lives.containsKey(member))
+        // A store that is closing no longer tells its listeners that it has stopped leading.
+        .filter(member -> !Internals.isStopping(member))
         .filter(member -> deployment.isFounder(member) || hasFollower(lives.get(member)))
         .map(lives::get)
         .filter(life -> life.ledTerm > 0 && Internals.isCalm(simulation, cluster.members()))
