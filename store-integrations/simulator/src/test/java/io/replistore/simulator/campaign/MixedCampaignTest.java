@@ -333,8 +333,10 @@ class MixedCampaignTest {
       disasters.leaveLastCopyOnLearner();
     } else if (mayAddIncident) {
       for (RecipeIncident incident : RecipeIncident.draw(operator)) {
-        incident.run(operator);
-        onEachInstance(ledger::verify);
+        if (incident.suits(plan)) {
+          incident.run(operator);
+          onEachInstance(ledger::verify);
+        }
       }
     }
   }

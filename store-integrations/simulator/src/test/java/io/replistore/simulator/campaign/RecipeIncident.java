@@ -47,6 +47,11 @@ enum RecipeIncident {
     return this == PARTITIONED_CONSUMER ? 3 : 1;
   }
 
+  /** The keys that have filled small volumes may remain, and exceed the lowered quota at once. */
+  boolean suits(Plan plan) {
+    return !plan.hasSmallVolumes() || (this != UNRECORDED_RUN && this != FULL_QUOTA);
+  }
+
   void run(ClusterOperator operator) {
     operator.simulation.note("a recipe's incident begins: " + this);
     JobIncidents jobs = new JobIncidents(operator);
