@@ -32,6 +32,7 @@ public final class SimulatedMember extends SimulatedProcess {
 
   /** The launched application, once it has started. */
   private @Nullable AutoCloseable launched;
+
   private boolean isStopping;
 
   SimulatedMember(
