@@ -153,6 +153,21 @@ class OperationsRegressionTest {
   }
 
   @Test
+  void reopen_damagedAndTheLearnerIsNeverPromoted_reportsAFailure(Simulation simulation) {
+    SimulatedCluster cluster = twoVoters(simulation, 3);
+    addLearner(cluster);
+    simulation.sleep(TABLE_FLUSH);
+    SimulatedMember b = cluster.member("b");
+
+    restartDamaged(simulation, b);
+    simulation.sleep(Duration.ofMinutes(1));
+
+    assertThat(b.store().status().failure()).isPresent();
+    assertThat(b.store().status().alarms()).contains(Alarm.CORRUPT);
+    assertThat(b.store().monitoring().repairs()).isZero();
+  }
+
+  @Test
   void reopen_damagedAmongTwoPeersAndALearner_stops(Simulation simulation) {
     SimulatedCluster cluster = twoVoters(simulation, 2);
     addLearner(cluster);
