@@ -57,7 +57,8 @@ public abstract class ElectionContract extends RecipeContract {
     first.close();
     first.close();
 
-    eventually(b::leads);
+    // Without a hand-over, the two listeners are called in either order.
+    eventually(() -> b.leads() && !a.leads());
     assertLost(a.leadership());
     assertThat(a.calls()).containsExactly("elected", "revoked CLOSED");
     assertThat(b.leadership().token()).isGreaterThan(a.leadership().token());
