@@ -103,15 +103,16 @@ class RedeployTest {
   }
 
   /**
-   * Compares records. The JDK retains the class of the last compared record until the next
-   * comparison or, since JDK 20, until memory is low.
+   * Compares and hashes records. For each of the two, the JDK retains a component type of the last
+   * record class until another class takes its place or, since JDK 20, until memory is low.
    */
   public static final class Neighbour implements Consumer<Path> {
     private record Compared(Neighbour component) {}
 
     @Override
     public void accept(Path directory) {
-      assertThat(new Compared(this).equals(new Compared(this))).isTrue();
+      assertThat(new Compared(this)).isEqualTo(new Compared(this));
+      assertThat(new Compared(this)).hasSameHashCodeAs(new Compared(this));
     }
   }
 }
