@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.mock.env.MockEnvironment;
 
 @NeedsSockets
@@ -75,9 +76,9 @@ class GatewayPropertiesTest {
   @ParameterizedTest
   @CsvSource({"'', false", "members, true"})
   void peerUrls_showWhetherTheMembersUseTls(String bundle, boolean usesTls) {
-    ReplistoreProperties properties =
-        PropertyReader.read(new MockEnvironment().withProperty("replistore.tls.bundle", bundle))
-            .bound();
+    MockEnvironment environment = new MockEnvironment();
+    TestPropertyValues.of("replistore.tls.bundle=" + bundle).applyTo(environment);
+    ReplistoreProperties properties = PropertyReader.read(environment).bound();
 
     assertThat(GatewayConfiguration.config(properties, new TlsBundles(() -> null)).peersUseTls())
         .isEqualTo(usesTls);
