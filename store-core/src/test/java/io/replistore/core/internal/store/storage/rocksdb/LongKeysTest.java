@@ -32,6 +32,7 @@ class LongKeysTest {
 
   @BeforeEach
   void load() throws RocksDBException {
+    NativeLibrary.load();
     database = RocksDatabase.open(directory, OPTIONS, true);
     family = database.family(Table.INDEX);
     // Two overlapping files are compacted into new ones, whose index need not stay in the cache.
