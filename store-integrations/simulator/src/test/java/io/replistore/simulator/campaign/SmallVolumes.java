@@ -58,8 +58,8 @@ final class SmallVolumes {
   void any() {
     // Frequent snapshots truncate the log of a late voter, which is a documented limit.
     boolean keepsLog = !operator.deployment.plan.tuning().takesSnapshotsOften();
-    switch (dice.below(voters.size() >= 3 ? 7 : 3)) {
-      case 0, 1 -> fillWithData();
+    switch (dice.below(voters.size() >= 3 ? 8 : 3)) {
+      case 0, 1, 7 -> fillWithData();
       case 2, 3 -> overwriteDuringTransfers();
       case 4 -> returnAfterDowntime();
       case 5 -> {
@@ -94,12 +94,11 @@ final class SmallVolumes {
   /** A full cluster serves reads, restarts, and recovers by a delete and a compaction. */
   void fillWithData() {
     SimulatedMember smallest = dice.pick(voters);
-    long others = dice.pick(List.of(SMALL, SMALL, 2 * SMALL, AMPLE));
+    long others = dice.pick(List.of(SMALL, 2 * SMALL, AMPLE));
     moveToVolumes(
         member -> member.equals(smallest) ? SMALL : voters.contains(member) ? others : AMPLE);
     List<SimulatedMember> learners = operator.othersThan(voters);
-    SimulatedMember writer = dice.pick(learners.isEmpty() ? voters : learners);
-    fill(writer);
+    fill(learners.isEmpty() ? voters : learners);
     if (others == AMPLE && voters.size() >= 3 && !operator.deployment.plan.hasAutopilot()) {
       fallBehindWhileFull(smallest);
     } else {
@@ -113,12 +112,13 @@ final class SmallVolumes {
     requireNoFullDisk();
   }
 
-  private void fill(SimulatedMember writer) {
-    simulation.note(writer + " adds keys until the volumes are full");
+  /** Each put picks its writer, because the fullest member alone would test only its own guard. */
+  private void fill(List<SimulatedMember> writers) {
+    simulation.note(writers + " add keys until the volumes are full");
     int stored = 0;
     for (int rejected = 0; rejected < 10; ) {
       Bytes key = Bytes.utf8(PREFIX + stored);
-      boolean isStored = operator.attempt(writer, store -> store.kv().put(key, value));
+      boolean isStored = operator.attempt(dice.pick(writers), store -> store.kv().put(key, value));
       stored += isStored ? 1 : 0;
       rejected = isStored ? 0 : rejected + 1;
       dice.sleepUpTo(isStored ? 40 : 1_000);
@@ -130,7 +130,7 @@ final class SmallVolumes {
   /** No snapshot fits beside the data, so the others must keep the log for a voter that is late. */
   void restartFullClusterInTurn() {
     moveToVolumes(member -> SMALL);
-    fill(dice.pick(voters));
+    fill(voters);
     operator.shutDown(cluster.members());
     operator.othersThan(List.of(dice.pick(voters))).forEach(SimulatedMember::restart);
     simulation.sleep(Duration.ofSeconds(dice.oneOf(2, 10, 30)));
