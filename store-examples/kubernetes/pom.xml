@@ -42,6 +42,12 @@
     </dependency>
 
     <dependency>
+      <groupId>io.replistore</groupId>
+      <artifactId>store-core</artifactId>
+      <classifier>testkit</classifier>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>

@@ -3,10 +3,8 @@ package io.replistore.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.ReplicatedStore;
+import io.replistore.core.LoopbackPorts;
 import io.replistore.core.NeedsProcesses;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,7 +31,9 @@ class StartupTest {
                 "-cp",
                 System.getProperty("java.class.path"),
                 StartupTest.class.getName(),
-                temp.toString())
+                temp.toString(),
+                "127.0.0.1:" + LoopbackPorts.free(),
+                "127.0.0.1:" + LoopbackPorts.free())
             .redirectOutput(output.toFile())
             .redirectError(ProcessBuilder.Redirect.INHERIT)
             .start();
@@ -58,14 +58,8 @@ class StartupTest {
   }
 
   /** Starts two members and makes the first requests. */
-  public static void main(String[] args) throws IOException {
-    String[] addresses = new String[2];
-    InetAddress loopback = InetAddress.getByName("127.0.0.1");
-    try (ServerSocket first = new ServerSocket(0, 1, loopback);
-        ServerSocket second = new ServerSocket(0, 1, loopback)) {
-      addresses[0] = "127.0.0.1:" + first.getLocalPort();
-      addresses[1] = "127.0.0.1:" + second.getLocalPort();
-    }
+  public static void main(String[] args) {
+    String[] addresses = {args[1], args[2]};
     ReplicatedStore store = open(0, addresses, Path.of(args[0]));
     open(1, addresses, Path.of(args[0]));
     store.cluster().awaitReady(TIMEOUT);

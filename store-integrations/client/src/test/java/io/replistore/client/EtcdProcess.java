@@ -3,18 +3,17 @@ package io.replistore.client;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.replistore.api.StoreLimits;
+import io.replistore.core.LoopbackPorts;
 import io.replistore.core.internal.store.storage.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 
 /** A single etcd member in a temporary directory. */
 final class EtcdProcess implements Server {
-  private final int port = freePort();
+  private final int port = LoopbackPorts.free();
   private final Path directory;
   private final Process process;
 
@@ -22,7 +21,7 @@ final class EtcdProcess implements Server {
     String program = System.getProperty(ETCD, "");
     assumeTrue(!program.isEmpty(), "needs -D" + ETCD + "=<the path of etcd 3.5.13 or later>");
     String url = "http://" + url();
-    String peerUrl = "http://127.0.0.1:" + freePort();
+    String peerUrl = "http://127.0.0.1:" + LoopbackPorts.free();
     try {
       directory = Files.createTempDirectory("etcd");
       process =
@@ -46,12 +45,23 @@ final class EtcdProcess implements Server {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    client().close();
+    awaitStart();
   }
 
-  static int freePort() {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
+  /** A client only sees refused connections, so a failure includes etcd's log. */
+  private void awaitStart() {
+    try {
+      client().close();
+    } catch (RuntimeException e) {
+      String log = log();
+      close();
+      throw new IllegalStateException("etcd did not start; its log:\n" + log, e);
+    }
+  }
+
+  private String log() {
+    try {
+      return Files.readString(directory.resolve("log"));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
+import io.replistore.core.LoopbackPorts;
 import io.replistore.core.NeedsSockets;
 import io.replistore.gateway.shaded.etcd.KVGrpc;
 import io.replistore.gateway.shaded.etcd.KvPb.RangeRequest;
@@ -18,8 +19,6 @@ import io.replistore.gateway.shaded.etcd.WatchPb.WatchResponse;
 import io.replistore.gateway.translate.ReservedKeys;
 import io.replistore.raft.RaftStore;
 import io.replistore.raft.RaftStoreConfig;
-import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.OptionalDouble;
 import org.junit.jupiter.api.Test;
@@ -194,11 +193,8 @@ class MetricsTest {
     }
   }
 
-  private static ReplicatedStore onDisk(Path directory) throws IOException {
-    String address;
-    try (ServerSocket free = new ServerSocket(0)) {
-      address = "127.0.0.1:" + free.getLocalPort();
-    }
+  private static ReplicatedStore onDisk(Path directory) {
+    String address = "127.0.0.1:" + LoopbackPorts.free();
     return RaftStore.open(
         RaftStoreConfig.builder()
             .clusterName("metrics")

@@ -3,8 +3,8 @@ package io.replistore.examples.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.replistore.core.LoopbackPorts;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -47,8 +47,8 @@ final class SmallKubernetes implements AutoCloseable {
   private final Manifest voters = Manifest.read("orders.yaml", "StatefulSet");
   private final Manifest readers = Manifest.read("readers.yaml", "StatefulSet");
   private final Map<String, RunningPod> pods = new ConcurrentSkipListMap<>();
-  private final int storePort = freePort();
-  private final int httpPort = freePort();
+  private final int storePort = LoopbackPorts.free();
+  private final int httpPort = LoopbackPorts.free();
 
   /** Differs for each run, because several may run concurrently. */
   private final String network = "127." + new Random().nextInt(1, 255) + ".";
@@ -61,12 +61,6 @@ final class SmallKubernetes implements AutoCloseable {
     this.containers = containers;
     Files.createDirectory(root.resolve("etc"));
     Certificates.write(Files.createDirectory(root.resolve("certificates")));
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0)) {
-      return socket.getLocalPort();
-    }
   }
 
   /** Starts stopped pods of the StatefulSet with their previous volumes. */
