@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.replistore.api.Bytes;
+import io.replistore.api.ReplicatedStore;
 import io.replistore.api.internal.SettingText;
+import io.replistore.core.InMemoryStore;
+import io.replistore.core.time.ManualTicker;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -62,8 +65,8 @@ class StoredSettingsTest extends StoredPropertiesFixture {
   }
 
   /** Name, type, default, value in effect, state and related name. */
-  private List<String> settings(String prefix) {
-    return store.coordination().admin().settings(prefix).stream()
+  private static List<String> settings(ReplicatedStore on, String prefix) {
+    return on.coordination().admin().settings(prefix).stream()
         .map(
             one ->
                 String.join(
@@ -74,6 +77,10 @@ class StoredSettingsTest extends StoredPropertiesFixture {
                     one.effectiveValue().map(Bytes::utf8).orElse("-"),
                     one.state() + one.related().map(name -> " " + name).orElse("")))
         .toList();
+  }
+
+  private List<String> settings(String prefix) {
+    return settings(store, prefix);
   }
 
   private void putAll(String prefix, String... pairs) {
@@ -191,31 +198,35 @@ class StoredSettingsTest extends StoredPropertiesFixture {
   @EnableConfigurationProperties(Legacy.class)
   static class LegacyApplication {}
 
+  /**
+   * With a manual clock, listeners run before a write returns. Otherwise a listener thread may
+   * still bind an earlier change, and create an instance while the test counts them.
+   */
   @Test
   void listing_createsNoInstance_andMasksTheTextOfFields() {
-    putAll("/app/", "legacy.size=5");
-    putAll("/live/", "size=5");
-    try (var context = application(store, LegacyApplication.class).run()) {
-      var view = context.getBean(LiveConfigurations.class).view("/live/", Legacy.class);
-      int ofBean = context.getBean(Legacy.class).number;
-      store.kv().delete("/app/legacy.size");
-      awaitApplied(context);
-      putAll("/live/", "size=large");
-      awaitApplied(context);
-      int ofView = view.value().number;
-      int instances = Legacy.INSTANCES.get();
+    try (ReplicatedStore manual = InMemoryStore.create(o -> o.ticker(new ManualTicker()))) {
+      manual.kv().put("/app/legacy.size", "5");
+      manual.kv().put("/live/size", "5");
+      try (var context = application(manual, LegacyApplication.class).run()) {
+        var view = context.getBean(LiveConfigurations.class).view("/live/", Legacy.class);
+        int ofBean = context.getBean(Legacy.class).number;
+        manual.kv().delete("/app/legacy.size");
+        manual.kv().put("/live/size", "large");
+        int ofView = view.value().number;
+        int instances = Legacy.INSTANCES.get();
 
-      assertThat(settings("/app/"))
-          .containsExactly(
-              "legacy.number|int|%d|%d|DEFAULT".formatted(ofBean, ofBean),
-              "legacy.size|int|-|5|STALE",
-              "legacy.token|String|******|******|DEFAULT");
-      assertThat(settings("/live/"))
-          .containsExactly(
-              "number|int|%d|%d|DEFAULT".formatted(ofView, ofView),
-              "size|int|-|5|PENDING",
-              "token|String|******|******|DEFAULT");
-      assertThat(Legacy.INSTANCES).hasValue(instances);
+        assertThat(settings(manual, "/app/"))
+            .containsExactly(
+                "legacy.number|int|%d|%d|DEFAULT".formatted(ofBean, ofBean),
+                "legacy.size|int|-|5|STALE",
+                "legacy.token|String|******|******|DEFAULT");
+        assertThat(settings(manual, "/live/"))
+            .containsExactly(
+                "number|int|%d|%d|DEFAULT".formatted(ofView, ofView),
+                "size|int|-|5|PENDING",
+                "token|String|******|******|DEFAULT");
+        assertThat(Legacy.INSTANCES).hasValue(instances);
+      }
     }
   }
 
