@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -69,6 +70,7 @@ final class PlatformScenarios implements AutoCloseable {
     run("a backup replaces a file that another program has open", this::backUp);
     run("the backup is restored", this::restore);
     run("acknowledged writes survive a killed process", this::surviveKill);
+    run("a superseded snapshot that a crash left is deleted", this::deleteSupersededSnapshot);
     run("closed members leave no file open", () -> DurableFiles.deleteTree(folder));
   }
 
@@ -196,6 +198,23 @@ final class PlatformScenarios implements AutoCloseable {
     }
     try (ReplicatedStore store = RaftStore.open(alone())) {
       acknowledged.forEach(key -> check(store.kv().get(key).exists(), key + " survives"));
+    }
+  }
+
+  /** A snapshot consists of hard links to the files of the state, which the member opens. */
+  private void deleteSupersededSnapshot() throws IOException {
+    Path data = alone().dataDirectory();
+    Path superseded = Files.createDirectory(data.resolve("snapshot/snapshot_0"));
+    try (DirectoryStream<Path> tables =
+        Files.newDirectoryStream(data.resolve("state/db"), "*.sst")) {
+      for (Path table : tables) {
+        Files.createLink(superseded.resolve(table.getFileName()), table);
+      }
+    }
+    check(superseded.toFile().list().length > 0, "the state has table files");
+    try (ReplicatedStore store = RaftStore.open(alone())) {
+      check(store.kv().get("last").exists(), "the data is intact");
+      check(Files.notExists(superseded), superseded + " is deleted");
     }
   }
 

@@ -101,7 +101,7 @@ final class DataDirectory implements AutoCloseable {
           FreeSpace.of(root).ifPresent(new SpaceReserve(root)::releaseIfNeeded);
           directory.identify(cluster, member);
           Quarantine.check(directory.metaDirectory(), member);
-          directory.snapshots.deleteUnfinished();
+          directory.snapshots.deleteLeftovers();
           directory.finishAdoption();
           directory.clearStaging();
           directory.upgrade.load(directory.identity.version());

@@ -118,6 +118,21 @@ class DataDirectoryTest {
     }
   }
 
+  /** A crash after a snapshot is complete leaves its predecessor behind. */
+  @Test
+  void open_snapshotIsSuperseded_isRemoved() throws IOException {
+    open().close();
+    Path snapshots = root().resolve("snapshot");
+    for (String name : List.of("snapshot_9", "snapshot_10", "notes")) {
+      Files.writeString(Files.createDirectory(snapshots.resolve(name)).resolve("1.sst"), name);
+    }
+
+    open().close();
+
+    assertThat(snapshots.toFile().list()).containsExactlyInAnyOrder("snapshot_10", "notes");
+    assertThat(snapshots.resolve("snapshot_10/1.sst")).hasContent("snapshot_10");
+  }
+
   /** As when the log is on a separate disk. */
   @Test
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "symbolic links need a privilege")
