@@ -55,6 +55,9 @@ record SnapshotDirectory(Path path) {
    * state has the same file open.
    */
   void deleteLeftovers() throws IOException {
+    if (!Files.isDirectory(path)) {
+      return;
+    }
     DurableFiles.deleteTree(path.resolve(UNFINISHED));
     NavigableMap<Long, Path> superseded = complete();
     superseded.pollLastEntry();

@@ -133,6 +133,19 @@ class DataDirectoryTest {
     assertThat(snapshots.resolve("snapshot_10/1.sst")).hasContent("snapshot_10");
   }
 
+  /** A member repairs itself only after this type of exception. */
+  @Test
+  void open_snapshotDirectoryIsAFile_reportsCorruption() throws IOException {
+    open().close();
+    Path snapshots = root().resolve("snapshot");
+    Files.delete(snapshots);
+    Files.createFile(snapshots);
+
+    assertThatThrownBy(this::open)
+        .isInstanceOf(CorruptionException.class)
+        .hasMessageContaining("expected a directory, but found a file: " + snapshots);
+  }
+
   /** As when the log is on a separate disk. */
   @Test
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "symbolic links need a privilege")
