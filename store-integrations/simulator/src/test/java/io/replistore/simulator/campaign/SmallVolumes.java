@@ -7,12 +7,15 @@ import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.CompactedException;
+import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.NoSpaceException;
 import io.replistore.simulator.Internals;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.SimulatedMember;
 import io.replistore.simulator.Simulation;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -85,7 +88,13 @@ final class SmallVolumes {
           .forEach(slow -> simulation.network().delay(leader, slow, delay, delay));
       dice.sleepUpTo(400);
       MemberId next = MemberId.of(dice.pick(operator.voters()).name());
-      var unused = operator.attempt(leader, store -> store.cluster().transferLeadership(next));
+      try {
+        var unused = operator.attempt(leader, store -> store.cluster().transferLeadership(next));
+      } catch (InvalidConfigException demoted) {
+        if (!canVotersChange()) {
+          throw demoted;
+        }
+      }
       simulation.network().heal();
     }
     requireNoFullDisk();
@@ -93,11 +102,13 @@ final class SmallVolumes {
 
   /** A full cluster serves reads, restarts, and recovers by a delete and a compaction. */
   void fillWithData() {
-    SimulatedMember smallest = dice.pick(voters);
+    // The smallest volume must stay with a voter, because a full learner does not stop the puts.
+    SimulatedMember smallest = canVotersChange() ? preferredVoter() : dice.pick(voters);
     long others = dice.pick(List.of(SMALL, 2 * SMALL, AMPLE));
     moveToVolumes(
         member -> member.equals(smallest) ? SMALL : voters.contains(member) ? others : AMPLE);
-    List<SimulatedMember> learners = operator.othersThan(voters);
+    List<SimulatedMember> learners =
+        operator.othersThan(canVotersChange() ? awaitVotersWith(smallest) : voters);
     fill(learners.isEmpty() ? voters : learners);
     if (others == AMPLE && voters.size() >= 3 && !operator.deployment.plan.hasAutopilot()) {
       fallBehindWhileFull(smallest);
@@ -110,6 +121,28 @@ final class SmallVolumes {
     operator.inTime(() -> operator.retry(SmallVolumes::deleteAndCompact));
     operator.inTime(() -> operator.onEach(store -> store.kv().put(Bytes.utf8(PREFIX), value)));
     requireNoFullDisk();
+  }
+
+  /** Whether the autopilot has a spare member, which may replace a voter that ranks lower. */
+  private boolean canVotersChange() {
+    Plan plan = operator.deployment.plan;
+    return plan.hasAutopilot() && cluster.members().size() > plan.voters();
+  }
+
+  /** The member that ranks highest, which the autopilot promotes and then keeps as a voter. */
+  private SimulatedMember preferredVoter() {
+    return Collections.min(cluster.members(), Comparator.comparing(SimulatedMember::name));
+  }
+
+  /** Waits until {@code member} votes and the autopilot has demoted any surplus voter. */
+  private List<SimulatedMember> awaitVotersWith(SimulatedMember member) {
+    operator.until(
+        member,
+        store -> {
+          List<SimulatedMember> voting = operator.voters();
+          return voting.contains(member) && voting.size() == operator.deployment.plan.voters();
+        });
+    return operator.voters();
   }
 
   /** Each put picks its writer, because the fullest member alone would test only its own guard. */
