@@ -637,7 +637,7 @@
               <configuration>
                 <rules>
                   <requireMavenVersion>
-                    <version>[3.9.0,4)</version>
+                    <version>[3.10.0,4)</version>
                     <message>Build with ./mvnw.</message>
                   </requireMavenVersion>
                   <requireJavaVersion>

@@ -37,7 +37,7 @@ jobs:
         run: |
           apt-get update
           apt-get install -y --no-install-recommends bzip2 ca-certificates curl e2fsprogs gcc git iproute2 \
-            libc6-dev nodejs npm openjdk-17-jdk-headless openssl perl procps python3 systemd unzip
+            libc6-dev libatomic1 openjdk-17-jdk-headless openssl perl procps python3 systemd unzip
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v4
         with:
@@ -48,6 +48,9 @@ jobs:
           java-version: |
             25
             17
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 26
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
