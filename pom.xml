@@ -66,12 +66,12 @@
     <!-- Inside store-raft-kernel only, relocated. -->
     <hessian.version>3.5.6</hessian.version>
     <!-- For store-simulator, and build/compatibility. -->
-    <asm.version>9.9.1</asm.version>
+    <asm.version>9.11.1</asm.version>
     <!-- For store-server, and the tests of the Kubernetes example. -->
     <picocli.version>4.7.7</picocli.version>
     <snakeyaml.version>2.7</snakeyaml.version>
     <!-- Compile time only. -->
-    <jspecify.version>1.0.0</jspecify.version>
+    <jspecify.version>1.0.1</jspecify.version>
     <!-- Error Prone 2.42.0 is the last one that runs on JDK 17, and NullAway 0.13 the last line
          that works with it. -->
     <errorprone.version>2.42.0</errorprone.version>
@@ -85,48 +85,48 @@
     <errorprone.tests></errorprone.tests>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <!-- Tests only. -->
-    <junit.version>5.14.4</junit.version>
+    <junit.version>5.14.5</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.3.0</awaitility.version>
-    <archunit.version>1.5.0</archunit.version>
+    <awaitility.version>4.4.1</awaitility.version>
+    <archunit.version>1.5.1</archunit.version>
     <guava-testlib.version>33.8.0-jre</guava-testlib.version>
-    <jackson.version>2.22.4</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <jetcd.version>0.8.7</jetcd.version>
     <lincheck.version>3.7</lincheck.version>
     <!-- Pins Lincheck's transitive dependencies; AssertJ needs this Byte Buddy. -->
-    <bytebuddy.version>1.18.3</bytebuddy.version>
-    <kotlin.version>2.2.0</kotlin.version>
-    <kotlin-annotations.version>23.0.0</kotlin-annotations.version>
+    <bytebuddy.version>1.18.18</bytebuddy.version>
+    <kotlin.version>2.5.0</kotlin.version>
+    <kotlin-annotations.version>26.1.0</kotlin-annotations.version>
     <!-- Benchmarks only. -->
     <jmh.version>1.37</jmh.version>
 
     <!-- Plugins. -->
     <antrun-plugin.version>3.2.0</antrun-plugin.version>
-    <build-helper-plugin.version>3.6.1</build-helper-plugin.version>
+    <build-helper-plugin.version>3.9.1</build-helper-plugin.version>
     <clean-plugin.version>3.5.0</clean-plugin.version>
     <compiler-plugin.version>3.16.0</compiler-plugin.version>
     <cyclonedx-plugin.version>2.9.3</cyclonedx-plugin.version>
     <dependency-plugin.version>3.11.0</dependency-plugin.version>
     <deploy-plugin.version>3.2.0</deploy-plugin.version>
-    <enforcer-plugin.version>3.7.0</enforcer-plugin.version>
-    <exec-plugin.version>3.6.4</exec-plugin.version>
-    <flatten-plugin.version>1.9.0</flatten-plugin.version>
+    <enforcer-plugin.version>3.8.0</enforcer-plugin.version>
+    <exec-plugin.version>3.8.1</exec-plugin.version>
+    <flatten-plugin.version>1.10.2</flatten-plugin.version>
     <!-- 1.28.0 is the last google-java-format that runs on JDK 17. -->
     <google-java-format.version>1.28.0</google-java-format.version>
     <gpg-plugin.version>3.2.8</gpg-plugin.version>
     <install-plugin.version>3.2.0</install-plugin.version>
-    <japicmp-plugin.version>0.27.0</japicmp-plugin.version>
+    <japicmp-plugin.version>1.1.0</japicmp-plugin.version>
     <jar-plugin.version>3.5.1</jar-plugin.version>
     <javadoc-plugin.version>3.12.0</javadoc-plugin.version>
     <pitest-plugin.version>1.30.2</pitest-plugin.version>
     <pitest-junit5.version>1.2.3</pitest-junit5.version>
-    <protobuf-plugin.version>5.1.12</protobuf-plugin.version>
+    <protobuf-plugin.version>5.1.14</protobuf-plugin.version>
     <resources-plugin.version>3.5.0</resources-plugin.version>
     <shade-plugin.version>3.6.2</shade-plugin.version>
     <site-plugin.version>3.22.0</site-plugin.version>
-    <source-plugin.version>3.4.0</source-plugin.version>
-    <spotless-plugin.version>3.11.0</spotless-plugin.version>
-    <surefire-plugin.version>3.6.1</surefire-plugin.version>
+    <source-plugin.version>3.5.0</source-plugin.version>
+    <spotless-plugin.version>3.12.0</spotless-plugin.version>
+    <surefire-plugin.version>3.7.0</surefire-plugin.version>
 
     <release.url>https://example.org/replistore</release.url>
 

@@ -37,12 +37,12 @@
     <shedlock.version>7.10.1</shedlock.version>
     <shedlock-tests.version>6.6.1</shedlock-tests.version>
     <spring-integration.version>6.5.10</spring-integration.version>
-    <spring-integration7.version>7.2.0</spring-integration7.version>
+    <spring-integration7.version>7.2.1</spring-integration7.version>
     <spring-boot3.version>3.5.16</spring-boot3.version>
     <reactor.version>3.7.19</reactor.version>
     <spring3.version>6.2.19</spring3.version>
-    <spring-boot.version>4.2.0</spring-boot.version>
-    <spring.version>7.1.0</spring.version>
+    <spring-boot.version>4.2.1</spring-boot.version>
+    <spring.version>7.1.1</spring.version>
   </properties>
 
   <dependencies>

@@ -24,7 +24,7 @@
   <description>Integration tests outside of the build; not published.</description>
 
   <properties>
-    <invoker-plugin.version>3.9.1</invoker-plugin.version>
+    <invoker-plugin.version>3.11.0</invoker-plugin.version>
     <!-- The class path of an embedded Nacos or a SOFA application. -->
     <stock-jraft.version>1.3.15.bugfix</stock-jraft.version>
     <stock-netty.version>4.1.42.Final</stock-netty.version>

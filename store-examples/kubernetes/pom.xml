@@ -17,7 +17,7 @@
   <properties>
     <!-- Has the schema of Kubernetes 1.33. -->
     <kubernetes-client.version>24.0.0</kubernetes-client.version>
-    <gson.version>2.13.2</gson.version>
+    <gson.version>2.15.0</gson.version>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.source.skip>true</maven.source.skip>

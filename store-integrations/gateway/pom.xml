@@ -150,7 +150,7 @@
     <profile>
       <id>outside</id>
       <properties>
-        <selenium.version>4.53.0</selenium.version>
+        <selenium.version>4.55.0</selenium.version>
       </properties>
       <!-- Opens the console in a browser. -->
       <dependencies>

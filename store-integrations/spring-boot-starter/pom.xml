@@ -270,7 +270,7 @@
                 <additionalClasspathDependency>
                   <groupId>org.springframework.cloud</groupId>
                   <artifactId>spring-cloud-context</artifactId>
-                  <version>5.1.0</version>
+                  <version>5.1.1</version>
                   <exclusions>
                     <exclusion>
                       <groupId>*</groupId>

@@ -20,11 +20,11 @@
     <errorprone.options>-XepDisableWarningsInGeneratedCode -Xep:ImmutableEnumChecker:OFF -XepExcludedPaths:.*/generated-sources/.* -XepOpt:NullAway:CustomInitializerAnnotations=org.openjdk.jmh.annotations.Setup</errorprone.options>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <curator.version>5.9.0</curator.version>
-    <zookeeper.version>3.9.5</zookeeper.version>
-    <!-- Pins transitive dependencies that come in several versions. -->
+    <zookeeper.version>3.10.0</zookeeper.version>
+    <!-- Pins transitive dependencies that come in several versions. gRPC must match jetcd. -->
     <grpc.version>1.82.0</grpc.version>
-    <netty.version>4.2.15.Final</netty.version>
-    <guava.version>33.6.0-jre</guava.version>
+    <netty.version>4.2.22.Final</netty.version>
+    <guava.version>33.8.0-jre</guava.version>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
@@ -161,13 +161,13 @@
     <dependency>
       <groupId>io.dropwizard.metrics</groupId>
       <artifactId>metrics-core</artifactId>
-      <version>4.1.12.1</version>
+      <version>4.2.40</version>
       <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>org.xerial.snappy</groupId>
       <artifactId>snappy-java</artifactId>
-      <version>1.1.10.5</version>
+      <version>1.1.10.13</version>
       <scope>runtime</scope>
     </dependency>
     <!-- Nullness annotations, for the compiler only. -->
