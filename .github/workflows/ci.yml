@@ -81,6 +81,9 @@ jobs:
           distribution: temurin
           java-version: ${{ matrix.java }}
           cache: maven
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 26
       - run: ./mvnw -B verify
       - if: failure()
         uses: actions/upload-artifact@v4

@@ -49,7 +49,7 @@ public final class GatewayExample {
       Process program = new ProcessBuilder(command).redirectErrorStream(true).start();
       System.out.print(new String(program.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
     } catch (IOException e) {
-      throw new UncheckedIOException("this example needs Node.js 26 or later", e);
+      throw new UncheckedIOException("cannot run node; install Node.js 26 or later", e);
     }
   }
 }
