@@ -111,8 +111,7 @@
     <enforcer-plugin.version>3.8.0</enforcer-plugin.version>
     <exec-plugin.version>3.8.1</exec-plugin.version>
     <flatten-plugin.version>1.10.2</flatten-plugin.version>
-    <!-- 1.28.0 is the last google-java-format that runs on JDK 17. -->
-    <google-java-format.version>1.28.0</google-java-format.version>
+    <google-java-format.version>2.0.0</google-java-format.version>
     <gpg-plugin.version>3.2.8</gpg-plugin.version>
     <install-plugin.version>3.2.0</install-plugin.version>
     <japicmp-plugin.version>1.1.0</japicmp-plugin.version>
@@ -905,18 +904,6 @@
           <scope>provided</scope>
         </dependency>
       </dependencies>
-    </profile>
-
-    <!-- No google-java-format version runs on both JDK 17 and JDK 25, and two versions could
-         disagree. So one version formats, and the check is skipped where it cannot run. -->
-    <profile>
-      <id>without-format-check</id>
-      <activation>
-        <jdk>[25,)</jdk>
-      </activation>
-      <properties>
-        <spotless.check.skip>true</spotless.check.skip>
-      </properties>
     </profile>
 
     <!-- A test that is named with -Dtest runs whatever its tags, and prints its output. -->

@@ -104,10 +104,9 @@ public final class BackupArchive {
     Instant now = Instant.now();
     ArchiveFiles chosen =
         choose(files -> files.lastAt(time, now).isPresent())
-            .orElseThrow(
-                () ->
-                    new InvalidArgumentException(
-                        "time", time.toString(), "must be after the first backup"));
+            .orElseThrow(() ->
+                new InvalidArgumentException(
+                    "time", time.toString(), "must be after the first backup"));
     return assemble(file, chosen, chosen.revisionAt(time, now));
   }
 

@@ -106,13 +106,12 @@ record FaultProbe(StoreUnderTest store, long revision, long compactRevision, int
   }
 
   private Stream<StoreException> faults(Stream<Op> path) {
-    return path.flatMap(
-        op -> {
-          if (op instanceof Op.Put put) {
-            return ofPut(put);
-          }
-          return op instanceof Op.Range range ? ofRange(range) : Stream.empty();
-        });
+    return path.flatMap(op -> {
+      if (op instanceof Op.Put put) {
+        return ofPut(put);
+      }
+      return op instanceof Op.Range range ? ofRange(range) : Stream.empty();
+    });
   }
 
   private Stream<StoreException> ofPut(Op.Put put) {

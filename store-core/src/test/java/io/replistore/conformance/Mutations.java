@@ -103,13 +103,12 @@ final class Mutations {
 
   private static Stream<Mutation> ofRejections() {
     return Stream.of("put", "range", "txn", "compact", "leaseGrant", "leaseRevoke")
-        .flatMap(
-            type -> {
-              String context = type.startsWith("lease") ? "lease-1" : "compact-1";
-              return Stream.of(
-                  new Mutation(type + ": refused", context, type, Mutation::reject),
-                  new Mutation(type + ": answered", context, type, Mutation::respond),
-                  new Mutation(type + ": another reason", context, type, Mutation::blame));
-            });
+        .flatMap(type -> {
+          String context = type.startsWith("lease") ? "lease-1" : "compact-1";
+          return Stream.of(
+              new Mutation(type + ": refused", context, type, Mutation::reject),
+              new Mutation(type + ": answered", context, type, Mutation::respond),
+              new Mutation(type + ": another reason", context, type, Mutation::blame));
+        });
   }
 }

@@ -60,14 +60,12 @@ public abstract class NamespaceSuite {
         Transcript.names().stream().filter(name -> name.matches(".*-" + numbers)).toList();
     assertThat(names).isNotEmpty();
     return names.stream()
-        .map(
-            name -> {
-              Bytes prefix = PREFIXES.get(Math.floorMod(name.hashCode(), PREFIXES.size()));
-              TranscriptReplayer replayer =
-                  new TranscriptReplayer(limits -> part.apply(open(limits), prefix));
-              return dynamicTest(
-                  name + " in " + prefix, () -> replayer.replay(Transcript.load(name)));
-            });
+        .map(name -> {
+          Bytes prefix = PREFIXES.get(Math.floorMod(name.hashCode(), PREFIXES.size()));
+          TranscriptReplayer replayer =
+              new TranscriptReplayer(limits -> part.apply(open(limits), prefix));
+          return dynamicTest(name + " in " + prefix, () -> replayer.replay(Transcript.load(name)));
+        });
   }
 
   static LongStream seeds() {

@@ -54,13 +54,12 @@ final class OpenWatchers {
    */
   OpenWatchers resume(StoreUnderTest reopened, long revision) {
     OpenWatchers resumed = new OpenWatchers(reopened);
-    byLabel.forEach(
-        (label, open) -> {
-          Revision reported = open.log().resumeFrom();
-          Revision from =
-              open.options().start().filter(s -> s.compareTo(reported) > 0).orElse(reported);
-          resumed.open(label, open.watcher().range(), open.options().from(from), revision);
-        });
+    byLabel.forEach((label, open) -> {
+      Revision reported = open.log().resumeFrom();
+      Revision from =
+          open.options().start().filter(s -> s.compareTo(reported) > 0).orElse(reported);
+      resumed.open(label, open.watcher().range(), open.options().from(from), revision);
+    });
     return resumed;
   }
 
@@ -76,11 +75,10 @@ final class OpenWatchers {
   /** The signals received since the last call, once the store has reached {@code revision}. */
   ArrayNode read(long revision) {
     ArrayNode records = JsonNodeFactory.instance.arrayNode();
-    byLabel.forEach(
-        (label, open) -> {
-          awaitCovered(open, revision);
-          open.log().read(label).ifPresent(records::add);
-        });
+    byLabel.forEach((label, open) -> {
+      awaitCovered(open, revision);
+      open.log().read(label).ifPresent(records::add);
+    });
     byLabel.values().removeIf(open -> open.log().isEnded());
     return records;
   }

@@ -84,7 +84,8 @@ class ReplayerSelfTest {
                 """
                 {"op":{"type":"range","key":"a","end":"z","sortTarget":"VERSION"},
                  "res":{"rev":3,"count":2,"ties":true,
-                        "kvs":[{"key":"b","version":1},{"key":"a","version":1}]}}"""));
+                        "kvs":[{"key":"b","version":1},{"key":"a","version":1}]}}\
+                """));
     String inOrder = "{'rev':3,'count':2,'kvs':[{'key':'a','version':1},{'key':'b','version':1}]}";
     String outOfOrder =
         "{'rev':3,'count':2,'kvs':[{'key':'b','version':1},{'key':'a','version':1}]}";

@@ -16,27 +16,25 @@ final class Saboteur {
   /** Wraps the store so that the method {@code name} throws a different exception. */
   static StoreUnderTest throwing(
       StoreUnderTest store, String name, UnaryOperator<RuntimeException> fault) {
-    return proxy(
-        (method, args) -> {
-          try {
-            return call(store, method, args);
-          } catch (RuntimeException e) {
-            throw method.getName().equals(name) ? fault.apply(e) : e;
-          }
-        });
+    return proxy((method, args) -> {
+      try {
+        return call(store, method, args);
+      } catch (RuntimeException e) {
+        throw method.getName().equals(name) ? fault.apply(e) : e;
+      }
+    });
   }
 
   /** Wraps the store so that watch signals pass through {@code fault}. */
   static StoreUnderTest signalling(
       StoreUnderTest store, BiConsumer<WatchSignal, WatchListener> fault) {
-    return proxy(
-        (method, args) -> {
-          if (method.getName().equals("watch")) {
-            WatchListener listener = (WatchListener) args[2];
-            args[2] = (WatchListener) signal -> fault.accept(signal, listener);
-          }
-          return call(store, method, args);
-        });
+    return proxy((method, args) -> {
+      if (method.getName().equals("watch")) {
+        WatchListener listener = (WatchListener) args[2];
+        args[2] = (WatchListener) signal -> fault.accept(signal, listener);
+      }
+      return call(store, method, args);
+    });
   }
 
   private interface Handler {

@@ -21,92 +21,84 @@ class WatchLogTest {
 
   @Test
   void replay_eventLost_differs() {
-    assertDiffers(
-        (signal, listener) ->
-            passEvents(signal, listener, events -> events.subList(1, events.size())));
+    assertDiffers((signal, listener) ->
+        passEvents(signal, listener, events -> events.subList(1, events.size())));
   }
 
   @Test
   void replay_eventTwice_differs() {
-    assertDiffers(
-        (signal, listener) -> {
-          listener.onSignal(signal);
-          if (signal instanceof WatchSignal.Events) {
-            listener.onSignal(signal);
-          }
-        });
+    assertDiffers((signal, listener) -> {
+      listener.onSignal(signal);
+      if (signal instanceof WatchSignal.Events) {
+        listener.onSignal(signal);
+      }
+    });
   }
 
   @Test
   void replay_revisionSplit_differs() {
-    assertDiffers(
-        (signal, listener) -> {
-          if (signal instanceof WatchSignal.Events events) {
-            events
-                .events()
-                .forEach(e -> listener.onSignal(new WatchSignal.Events(List.of(e), e.revision())));
-          } else {
-            listener.onSignal(signal);
-          }
-        });
+    assertDiffers((signal, listener) -> {
+      if (signal instanceof WatchSignal.Events events) {
+        events
+            .events()
+            .forEach(e -> listener.onSignal(new WatchSignal.Events(List.of(e), e.revision())));
+      } else {
+        listener.onSignal(signal);
+      }
+    });
   }
 
   @Test
   void replay_eventsReversed_differs() {
-    assertDiffers(
-        (signal, listener) ->
-            passEvents(
-                signal,
-                listener,
-                events -> {
-                  List<Event> reversed = new ArrayList<>(events);
-                  java.util.Collections.reverse(reversed);
-                  return reversed;
-                }));
+    assertDiffers((signal, listener) ->
+        passEvents(
+            signal,
+            listener,
+            events -> {
+              List<Event> reversed = new ArrayList<>(events);
+              java.util.Collections.reverse(reversed);
+              return reversed;
+            }));
   }
 
   @Test
   void replay_previousMarkedAbsent_differs() {
-    assertDiffers(
-        (signal, listener) ->
-            passEvents(
-                signal,
-                listener,
-                events ->
-                    events.stream()
-                        .map(e -> new Event(e.type(), e.keyValue(), Event.Previous.ABSENT, null))
-                        .toList()));
+    assertDiffers((signal, listener) ->
+        passEvents(
+            signal,
+            listener,
+            events ->
+                events.stream()
+                    .map(e -> new Event(e.type(), e.keyValue(), Event.Previous.ABSENT, null))
+                    .toList()));
   }
 
   @Test
   void replay_signalCoversTooLittle_differs() {
-    assertDiffers(
-        (signal, listener) ->
-            listener.onSignal(
-                signal instanceof WatchSignal.Events events
-                    ? new WatchSignal.Events(events.events(), Revision.of(1))
-                    : signal));
+    assertDiffers((signal, listener) ->
+        listener.onSignal(
+            signal instanceof WatchSignal.Events events
+                ? new WatchSignal.Events(events.events(), Revision.of(1))
+                : signal));
   }
 
   @Test
   void replay_signalAfterTheLast_differs() {
-    assertDiffers(
-        (signal, listener) -> {
-          listener.onSignal(signal);
-          if (signal instanceof WatchSignal.Closed) {
-            listener.onSignal(signal);
-          }
-        });
+    assertDiffers((signal, listener) -> {
+      listener.onSignal(signal);
+      if (signal instanceof WatchSignal.Closed) {
+        listener.onSignal(signal);
+      }
+    });
   }
 
   @Test
   void replay_closedWithAnError_differs() {
-    assertDiffers(
-        (signal, listener) ->
-            listener.onSignal(
-                signal instanceof WatchSignal.Closed
-                    ? new WatchSignal.Closed(new IllegalStateException("made up"))
-                    : signal));
+    assertDiffers((signal, listener) ->
+        listener.onSignal(
+            signal instanceof WatchSignal.Closed
+                ? new WatchSignal.Closed(new IllegalStateException("made up"))
+                : signal));
   }
 
   private interface Rewrite {

@@ -69,9 +69,8 @@ public final class Architecture {
     violation.bodies().keySet().stream()
         .map(Violation::packageOf)
         .filter(name -> roots.stream().anyMatch(name::startsWith) && !name.endsWith(NEW_PACKAGE))
-        .forEach(
-            name ->
-                assertThat(classes.containPackage(name)).as("package %s exists", name).isTrue());
+        .forEach(name ->
+            assertThat(classes.containPackage(name)).as("package %s exists", name).isTrue());
     assertThat(
             rule.allowEmptyShould(true)
                 .evaluate(violation.compile())

@@ -430,10 +430,8 @@ class ArchitectureTest {
   @Test
   void statePath_needsEveryExemption() {
     assertThat(EXEMPTIONS)
-        .allMatch(
-            exemption ->
-                exemption.user().getDirectDependenciesFromSelf().stream()
-                    .anyMatch(exemption::covers));
+        .allMatch(exemption ->
+            exemption.user().getDirectDependenciesFromSelf().stream().anyMatch(exemption::covers));
   }
 
   private static DescribedPredicate<JavaClass> decideTheState() {

@@ -50,16 +50,15 @@ class BackupFolderTest {
   void write_pausedForLong_failsAndLeavesNothing() throws Exception {
     BackupFolder folder = new BackupFolder(directory);
 
-    assertThatThrownBy(
-            () ->
-                folder.write(
-                    "paused",
-                    out -> {
-                      out.write(1);
-                      age(directory.toFile().listFiles()[0].toPath(), Duration.ofMinutes(16));
-                      folder.write("new", other -> other.write(1));
-                      out.write(2);
-                    }))
+    assertThatThrownBy(() ->
+            folder.write(
+                "paused",
+                out -> {
+                  out.write(1);
+                  age(directory.toFile().listFiles()[0].toPath(), Duration.ofMinutes(16));
+                  folder.write("new", other -> other.write(1));
+                  out.write(2);
+                }))
         .isInstanceOf(NoSuchFileException.class);
 
     assertThat(directory.toFile().list()).containsExactly("new");

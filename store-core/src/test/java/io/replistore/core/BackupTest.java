@@ -190,11 +190,10 @@ class BackupTest {
 
     try (Stream<BackupDifference> differences = Backup.open(file).differences(Backup.open(later))) {
       assertThat(differences)
-          .map(
-              one ->
-                  one.key().utf8()
-                      + one.before().map(KeyValue::valueUtf8)
-                      + one.after().map(KeyValue::valueUtf8))
+          .map(one ->
+              one.key().utf8()
+                  + one.before().map(KeyValue::valueUtf8)
+                  + one.after().map(KeyValue::valueUtf8))
           .containsExactly(
               "changedOptional[1]Optional[2]",
               "deletedOptional[1]Optional.empty",

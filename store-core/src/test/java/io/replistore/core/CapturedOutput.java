@@ -21,14 +21,13 @@ public final class CapturedOutput {
   /** The lines that {@code main} prints to {@link System#out}. */
   public static List<String> ofMain(Consumer<String[]> main) {
     PrintStream before = System.out;
-    return of(
-        out -> {
-          System.setOut(out);
-          try {
-            main.accept(new String[0]);
-          } finally {
-            System.setOut(before);
-          }
-        });
+    return of(out -> {
+      System.setOut(out);
+      try {
+        main.accept(new String[0]);
+      } finally {
+        System.setOut(before);
+      }
+    });
   }
 }

@@ -74,10 +74,8 @@ class CollectionContractsTest {
                   protected SortedMap<String, String> create(Map.Entry<String, String>[] entries) {
                     Map<String, String> content = new TreeMap<>();
                     Stream.of(entries)
-                        .forEach(
-                            entry ->
-                                content.put(
-                                    entry.getKey(), Objects.requireNonNull(entry.getValue())));
+                        .forEach(entry ->
+                            content.put(entry.getKey(), Objects.requireNonNull(entry.getValue())));
                     return views.computeIfAbsent(content, CollectionContractsTest.this::viewOf);
                   }
                 })
@@ -100,19 +98,18 @@ class CollectionContractsTest {
   @Test
   void storedList_isAList() {
     assertPasses(
-        listSuite(
-            elements ->
-                new StoredList<String>() {
-                  @Override
-                  public String get(int index) {
-                    return elements.get(index);
-                  }
+        listSuite(elements ->
+            new StoredList<String>() {
+              @Override
+              public String get(int index) {
+                return elements.get(index);
+              }
 
-                  @Override
-                  public int size() {
-                    return elements.size();
-                  }
-                }.mapped(element -> element)));
+              @Override
+              public int size() {
+                return elements.size();
+              }
+            }.mapped(element -> element)));
   }
 
   private static TestSuite listSuite(Function<List<String>, List<String>> factory) {

@@ -58,11 +58,10 @@ public final class Linearizability {
   public static void main(String[] args) throws ClassNotFoundException {
     // After a deadlock, the scenario's threads would keep the JVM running.
     Thread.currentThread()
-        .setUncaughtExceptionHandler(
-            (thread, failure) -> {
-              failure.printStackTrace();
-              Runtime.getRuntime().halt(1);
-            });
+        .setUncaughtExceptionHandler((thread, failure) -> {
+          failure.printStackTrace();
+          Runtime.getRuntime().halt(1);
+        });
     new StressOptions()
         .iterations(PROGRAMS)
         .invocationsPerIteration(Integer.parseInt(args[2]))

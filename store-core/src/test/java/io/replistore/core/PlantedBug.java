@@ -52,15 +52,14 @@ public record PlantedBug(String name, List<String> lines) {
   public void compile(Path directory) throws IOException {
     List<JavaFileObject> units = new ArrayList<>();
     changedSources()
-        .forEach(
-            (path, text) ->
-                units.add(
-                    new SimpleJavaFileObject(path.toUri(), JavaFileObject.Kind.SOURCE) {
-                      @Override
-                      public String getCharContent(boolean ignoreErrors) {
-                        return text;
-                      }
-                    }));
+        .forEach((path, text) ->
+            units.add(
+                new SimpleJavaFileObject(path.toUri(), JavaFileObject.Kind.SOURCE) {
+                  @Override
+                  public String getCharContent(boolean ignoreErrors) {
+                    return text;
+                  }
+                }));
     List<String> options =
         List.of(
             "-d",

@@ -42,13 +42,12 @@ public final class Relays implements AutoCloseable {
     try {
       ServerSocket server = new ServerSocket(port, 50, LOOPBACK);
       servers.add(server);
-      start(
-          () -> {
-            while (true) {
-              Socket caller = server.accept();
-              start(() -> relay(caller, member, target));
-            }
-          });
+      start(() -> {
+        while (true) {
+          Socket caller = server.accept();
+          start(() -> relay(caller, member, target));
+        }
+      });
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -125,14 +124,13 @@ public final class Relays implements AutoCloseable {
 
   private static void start(Work work) {
     var unused =
-        OwnThread.run(
-            () -> {
-              try {
-                work.run();
-              } catch (IOException | InterruptedException e) {
-                // One side has closed the connection, or the test is over.
-              }
-            });
+        OwnThread.run(() -> {
+          try {
+            work.run();
+          } catch (IOException | InterruptedException e) {
+            // One side has closed the connection, or the test is over.
+          }
+        });
   }
 
   private static void closeAll(Collection<Closeable> sockets) {

@@ -235,12 +235,11 @@ public final class ReleasedRecipes {
   }
 
   private static Schedule ticks(Instant... times) {
-    return Schedule.of(
-        after ->
-            Stream.concat(Stream.of(times), Stream.of(LAST_TICK))
-                .filter(after::isBefore)
-                .findFirst()
-                .orElse(null));
+    return Schedule.of(after ->
+        Stream.concat(Stream.of(times), Stream.of(LAST_TICK))
+            .filter(after::isBefore)
+            .findFirst()
+            .orElse(null));
   }
 
   private List<Instant> dueTimes(String job) {
@@ -266,10 +265,9 @@ public final class ReleasedRecipes {
   private void waitUntil(BooleanSupplier condition) {
     await()
         .pollInSameThread()
-        .until(
-            () -> {
-              passTime.run();
-              return condition.getAsBoolean();
-            });
+        .until(() -> {
+          passTime.run();
+          return condition.getAsBoolean();
+        });
   }
 }

@@ -21,10 +21,8 @@ class ViolationTest {
 
   @Test
   void check_packageOfTheViolationIsGone_fails() {
-    assertThatThrownBy(
-            () ->
-                ARCHITECTURE.check(
-                    NO_SQL, Violation.member(MEMORY + ".old", "java.sql.Date date;")))
+    assertThatThrownBy(() ->
+            ARCHITECTURE.check(NO_SQL, Violation.member(MEMORY + ".old", "java.sql.Date date;")))
         .hasMessageContaining("memory.old exists");
   }
 }

@@ -16,23 +16,21 @@ import java.util.function.Supplier;
 
 /** Bugs injected into one member, each of which the simulation must detect. */
 enum Bug {
-  LOSES_A_FLUSH(
-      () ->
-          new Sabotage() {
-            @Override
-            boolean isFlushed() {
-              return false;
-            }
-          }),
+  LOSES_A_FLUSH(() ->
+      new Sabotage() {
+        @Override
+        boolean isFlushed() {
+          return false;
+        }
+      }),
   LOSES_A_WRITE_OF_A_BATCH(() -> losing(20, change -> change.table() == Table.REVISIONS)),
-  LOSES_TOMBSTONES(
-      () ->
-          losing(
-              1,
-              change ->
-                  change.table() == Table.REVISIONS
-                      && change.value() != null
-                      && RecordCodec.isTombstone(change.value()))),
+  LOSES_TOMBSTONES(() ->
+      losing(
+          1,
+          change ->
+              change.table() == Table.REVISIONS
+                  && change.value() != null
+                  && RecordCodec.isTombstone(change.value()))),
   LOSES_HISTORY(() -> losing(10, change -> isPut(change, Table.INDEX, 'H'))),
   LEAVES_STALE_VERSIONS(() -> losing(3, change -> isDelete(change, Table.INDEX, 'L'))),
   FORGETS_ATTACHMENTS(() -> losing(3, change -> isPut(change, Table.LEASES, 'K'))),

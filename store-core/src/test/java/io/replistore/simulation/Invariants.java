@@ -139,11 +139,10 @@ final class Invariants {
     Truth.State state = truth.stateAt(replica.appliedIndex());
     state
         .leases()
-        .forEach(
-            (id, lease) ->
-                assertThat(replica.remaining(id))
-                    .as("remaining TTL of lease %s", id)
-                    .isEqualTo(inheritedTtl(lease, state.clockNanos())));
+        .forEach((id, lease) ->
+            assertThat(replica.remaining(id))
+                .as("remaining TTL of lease %s", id)
+                .isEqualTo(inheritedTtl(lease, state.clockNanos())));
   }
 
   private static Duration inheritedTtl(LeaseCodec.Entry lease, long clockNanos) {

@@ -60,16 +60,15 @@ final class LeaseTimes {
 
   /** Checks that the new leader {@code replica} will expire no lease too early. */
   void checkPromoted(Replica replica) {
-    notBefore.forEach(
-        (lease, earliest) -> {
-          LeaseCodec.Entry entry = replica.lease(lease.id());
-          if (entry != null && entry.grantedIndex() == lease.grantedIndex()) {
-            long left = replica.remaining(lease.id()).toMillis();
-            if (replica.now().plusMillis(left).compareTo(earliest) < 0) {
-              throw new AssertionError(
-                  lease + " has " + left + " left, must not end before " + earliest);
-            }
-          }
-        });
+    notBefore.forEach((lease, earliest) -> {
+      LeaseCodec.Entry entry = replica.lease(lease.id());
+      if (entry != null && entry.grantedIndex() == lease.grantedIndex()) {
+        long left = replica.remaining(lease.id()).toMillis();
+        if (replica.now().plusMillis(left).compareTo(earliest) < 0) {
+          throw new AssertionError(
+              lease + " has " + left + " left, must not end before " + earliest);
+        }
+      }
+    });
   }
 }

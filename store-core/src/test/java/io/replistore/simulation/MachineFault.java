@@ -30,55 +30,52 @@ class MachineFault implements StateMachine {
 
   /** Silently applies the last entry of each batch twice. */
   static Sabotage applyingTwice() {
-    return of(
-        machine ->
-            new MachineFault(machine) {
-              @Override
-              public List<Outcome> apply(List<LogEntry> entries) {
-                List<Outcome> outcomes = super.apply(entries);
-                super.apply(entries.subList(entries.size() - 1, entries.size()));
-                return outcomes;
-              }
-            });
+    return of(machine ->
+        new MachineFault(machine) {
+          @Override
+          public List<Outcome> apply(List<LogEntry> entries) {
+            List<Outcome> outcomes = super.apply(entries);
+            super.apply(entries.subList(entries.size() - 1, entries.size()));
+            return outcomes;
+          }
+        });
   }
 
   /** After a crash, skips the first entry whose outcome it still remembers. */
   static Sabotage skippingAtReplay() {
     Map<Long, Outcome> known = new HashMap<>();
-    return of(
-        machine ->
-            new MachineFault(machine) {
-              private boolean isFirst = true;
+    return of(machine ->
+        new MachineFault(machine) {
+          private boolean isFirst = true;
 
-              @Override
-              public List<Outcome> apply(List<LogEntry> entries) {
-                Outcome before = isFirst ? known.get(entries.get(0).index()) : null;
-                isFirst = false;
-                List<Outcome> outcomes = new ArrayList<>();
-                if (before != null) {
-                  skip(entries.get(0).index(), entries.get(0).term());
-                  outcomes.add(before);
-                }
-                List<LogEntry> rest = entries.subList(outcomes.size(), entries.size());
-                outcomes.addAll(rest.isEmpty() ? List.of() : super.apply(rest));
-                for (int i = 0; i < entries.size(); i++) {
-                  known.put(entries.get(i).index(), outcomes.get(i));
-                }
-                return outcomes;
-              }
-            });
+          @Override
+          public List<Outcome> apply(List<LogEntry> entries) {
+            Outcome before = isFirst ? known.get(entries.get(0).index()) : null;
+            isFirst = false;
+            List<Outcome> outcomes = new ArrayList<>();
+            if (before != null) {
+              skip(entries.get(0).index(), entries.get(0).term());
+              outcomes.add(before);
+            }
+            List<LogEntry> rest = entries.subList(outcomes.size(), entries.size());
+            outcomes.addAll(rest.isEmpty() ? List.of() : super.apply(rest));
+            for (int i = 0; i < entries.size(); i++) {
+              known.put(entries.get(i).index(), outcomes.get(i));
+            }
+            return outcomes;
+          }
+        });
   }
 
   /** Chooses lease TTLs by itself. */
   static Sabotage choosingByItself() {
-    return of(
-        machine ->
-            new MachineFault(machine) {
-              @Override
-              public List<Outcome> apply(List<LogEntry> entries) {
-                return super.apply(entries.stream().map(MachineFault::withOwnTime).toList());
-              }
-            });
+    return of(machine ->
+        new MachineFault(machine) {
+          @Override
+          public List<Outcome> apply(List<LogEntry> entries) {
+            return super.apply(entries.stream().map(MachineFault::withOwnTime).toList());
+          }
+        });
   }
 
   private static LogEntry withOwnTime(LogEntry entry) {

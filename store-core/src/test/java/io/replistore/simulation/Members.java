@@ -77,11 +77,10 @@ final class Members implements Group {
 
   private Slot append(Replica from, long in, Command command) {
     from.catchUp(in)
-        .ifPresent(
-            catchUp -> {
-              append(catchUp.command(), from.onAppended(catchUp.time(), log.size() + 1));
-              coverage.count("clock caught up");
-            });
+        .ifPresent(catchUp -> {
+          append(catchUp.command(), from.onAppended(catchUp.time(), log.size() + 1));
+          coverage.count("clock caught up");
+        });
     return append(command, from.onAppended(from.timeOfEntry(in, command), log.size() + 1));
   }
 

@@ -278,12 +278,11 @@ final class Replica {
     LeaseCodec.Entry requested = lease(id);
     authority()
         .keepAlive(id, TIMEOUT)
-        .whenComplete(
-            (response, failure) -> {
-              if (failure == null) {
-                renewed(id, requested, call, isReceived);
-              }
-            });
+        .whenComplete((response, failure) -> {
+          if (failure == null) {
+            renewed(id, requested, call, isReceived);
+          }
+        });
   }
 
   private void renewed(

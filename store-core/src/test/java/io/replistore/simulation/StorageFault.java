@@ -26,11 +26,8 @@ final class StorageFault {
   /** Loses one in {@code every} of the changes that are {@code lost}. */
   static Sabotage losing(int every, Predicate<Change> lost) {
     int[] count = new int[1];
-    return writing(
-        changes ->
-            changes.stream()
-                .filter(change -> !lost.test(change) || ++count[0] % every != 0)
-                .toList());
+    return writing(changes ->
+        changes.stream().filter(change -> !lost.test(change) || ++count[0] % every != 0).toList());
   }
 
   static boolean isPut(Change change, Table table, char part) {

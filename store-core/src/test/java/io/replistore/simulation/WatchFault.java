@@ -62,31 +62,28 @@ final class WatchFault {
   }
 
   static Sabotage promisingProgress() {
-    return signalling(
-        signal ->
-            signal instanceof Progress progress
-                ? List.of(new Progress(progress.revision().next()))
-                : List.of(signal));
+    return signalling(signal ->
+        signal instanceof Progress progress
+            ? List.of(new Progress(progress.revision().next()))
+            : List.of(signal));
   }
 
   static Sabotage givingUp() {
     int[] count = new int[1];
-    return signalling(
-        signal ->
-            signal instanceof Events events && ++count[0] % 5 == 0
-                ? List.of(new Compacted(events.events().get(0).revision(), Revision.of(1_000_000)))
-                : List.of(signal));
+    return signalling(signal ->
+        signal instanceof Events events && ++count[0] % 5 == 0
+            ? List.of(new Compacted(events.events().get(0).revision(), Revision.of(1_000_000)))
+            : List.of(signal));
   }
 
   static Sabotage forgettingPrevious() {
-    return signalling(
-        signal ->
-            signal instanceof Events events
-                ? List.of(
-                    new Events(
-                        events.events().stream().map(WatchFault::withoutPrevious).toList(),
-                        events.revision()))
-                : List.of(signal));
+    return signalling(signal ->
+        signal instanceof Events events
+            ? List.of(
+                new Events(
+                    events.events().stream().map(WatchFault::withoutPrevious).toList(),
+                    events.revision()))
+            : List.of(signal));
   }
 
   private static Event withoutPrevious(Event event) {

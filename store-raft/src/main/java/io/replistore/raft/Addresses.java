@@ -41,10 +41,9 @@ final class Addresses {
    */
   static void check(String option, String address) {
     AddressForm.problem(address)
-        .ifPresent(
-            requirement -> {
-              throw new InvalidConfigException(option, address, requirement);
-            });
+        .ifPresent(requirement -> {
+          throw new InvalidConfigException(option, address, requirement);
+        });
   }
 
   /** Formats a resolved address as {@code ip:port}. */

@@ -63,13 +63,12 @@ final class ConfigChecks {
   private static void requireAutopilot(RaftStoreConfig config) {
     config
         .voters()
-        .ifPresent(
-            number -> {
-              if (number < 1 || number > MemberSettings.VOTERS_MAX || number % 2 == 0) {
-                throw new InvalidConfigException(
-                    "voters", Integer.toString(number), "must be 1, 3, 5 or 7");
-              }
-            });
+        .ifPresent(number -> {
+          if (number < 1 || number > MemberSettings.VOTERS_MAX || number % 2 == 0) {
+            throw new InvalidConfigException(
+                "voters", Integer.toString(number), "must be 1, 3, 5 or 7");
+          }
+        });
     requireRange(
         "autopilotGracePeriod",
         config.autopilotGracePeriod(),

@@ -41,11 +41,10 @@ final class LocalHost {
         .filter(LocalAddresses::isRoutable)
         .findFirst()
         .or(() -> peers.sources().stream().findFirst())
-        .or(
-            () ->
-                LocalAddresses.isUseless(named)
-                    ? LocalAddresses.likeliest(mayUseIpv6)
-                    : Optional.empty())
+        .or(() ->
+            LocalAddresses.isUseless(named)
+                ? LocalAddresses.likeliest(mayUseIpv6)
+                : Optional.empty())
         .orElse(named);
   }
 

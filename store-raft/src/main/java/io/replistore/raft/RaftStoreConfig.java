@@ -602,12 +602,10 @@ public final class RaftStoreConfig {
         read.required("tls.certificate", Path.class, "tls.*");
       }
       settings = read;
-      return read.translating(
-          () -> {
-            new MemberOptions(this::discover, this::alsoBind, this::tls, this::restoreFrom)
-                .apply(read);
-            return read.applyTo(Builder.class, this, limits);
-          });
+      return read.translating(() -> {
+        new MemberOptions(this::discover, this::alsoBind, this::tls, this::restoreFrom).apply(read);
+        return read.applyTo(Builder.class, this, limits);
+      });
     }
 
     /**

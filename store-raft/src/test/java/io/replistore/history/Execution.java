@@ -70,12 +70,11 @@ final class Execution {
     }
     TreeMap<Bytes, KeyValue> now = new TreeMap<>(before);
     now.keySet().removeAll(touched.keySet());
-    puts.forEach(
-        (key, entry) -> {
-          if (range.contains(key)) {
-            now.put(key, entry);
-          }
-        });
+    puts.forEach((key, entry) -> {
+      if (range.contains(key)) {
+        now.put(key, entry);
+      }
+    });
     return List.copyOf(now.values());
   }
 

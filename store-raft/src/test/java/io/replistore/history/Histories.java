@@ -122,11 +122,10 @@ final class Histories {
    * Replaces the events of a revision in all watches; removes the revision if there are no events.
    */
   History withEvents(long revision, UnaryOperator<List<Event>> change) {
-    return mapSignals(
-        events ->
-            events.stream().anyMatch(event -> event.revision().value() == revision)
-                ? changed(events, revision, change)
-                : events);
+    return mapSignals(events ->
+        events.stream().anyMatch(event -> event.revision().value() == revision)
+            ? changed(events, revision, change)
+            : events);
   }
 
   private static List<Event> changed(

@@ -71,13 +71,10 @@ final class LeaseMutations {
     return h.history()
         .withOperations(
             h.history().operations().stream()
-                .map(
-                    each ->
-                        each.isOk()
-                                && each.result() instanceof Lease given
-                                && given.id().equals(lease)
-                            ? each.with(new Lease(given.header(), lease, given.ttl().plus(more)))
-                            : each)
+                .map(each ->
+                    each.isOk() && each.result() instanceof Lease given && given.id().equals(lease)
+                        ? each.with(new Lease(given.header(), lease, given.ttl().plus(more)))
+                        : each)
                 .toList());
   }
 
@@ -86,10 +83,8 @@ final class LeaseMutations {
         h.oneOf(
             ended(h, 1)
                 .map(each -> grant(h, each.lease()))
-                .filter(
-                    each ->
-                        each.returned() + 2
-                            < each.call() + ((Lease) each.result()).ttl().toNanos()));
+                .filter(each ->
+                    each.returned() + 2 < each.call() + ((Lease) each.result()).ttl().toNanos()));
     LeaseId lease = ((Lease) grant.result()).id();
     return h.add(
         h.copy(grant, grant.returned() + 1, grant.returned() + 2)
@@ -122,19 +117,18 @@ final class LeaseMutations {
         put.revision(),
         events ->
             events.stream()
-                .map(
-                    each -> {
-                      KeyValue e = each.keyValue();
-                      KeyValue on =
-                          new KeyValue(
-                              e.key(),
-                              e.value(),
-                              e.createRevision(),
-                              e.modRevision(),
-                              e.version(),
-                              lease);
-                      return new Event(each.type(), on, each.previous(), each.previousKeyValue());
-                    })
+                .map(each -> {
+                  KeyValue e = each.keyValue();
+                  KeyValue on =
+                      new KeyValue(
+                          e.key(),
+                          e.value(),
+                          e.createRevision(),
+                          e.modRevision(),
+                          e.version(),
+                          lease);
+                  return new Event(each.type(), on, each.previous(), each.previousKeyValue());
+                })
                 .toList());
   }
 

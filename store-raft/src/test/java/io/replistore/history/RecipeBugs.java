@@ -75,43 +75,40 @@ final class RecipeBugs {
   static UnaryOperator<Endpoint> reusesAToken() {
     AtomicReference<FencingToken> first = new AtomicReference<>();
     AtomicReference<Compare> guard = new AtomicReference<>();
-    return bug(
-        (target, method, arguments) -> {
-          if (!(target instanceof HeldLock held)) {
-            return NOT_INTERCEPTED;
-          }
-          first.compareAndSet(null, held.token());
-          guard.compareAndSet(null, held.guard());
-          return switch (method) {
-            case "token" -> first.get();
-            case "guard" -> guard.get();
-            default -> NOT_INTERCEPTED;
-          };
-        });
+    return bug((target, method, arguments) -> {
+      if (!(target instanceof HeldLock held)) {
+        return NOT_INTERCEPTED;
+      }
+      first.compareAndSet(null, held.token());
+      guard.compareAndSet(null, held.guard());
+      return switch (method) {
+        case "token" -> first.get();
+        case "guard" -> guard.get();
+        default -> NOT_INTERCEPTED;
+      };
+    });
   }
 
   /** The lock is released as soon as it is used, but still reported as held. */
   static UnaryOperator<Endpoint> isHeldByMany() {
-    return bug(
-        (target, method, arguments) -> {
-          if (!(target instanceof HeldLock held)) {
-            return NOT_INTERCEPTED;
-          }
-          held.close();
-          return method.equals("isHeld") ? true : NOT_INTERCEPTED;
-        });
+    return bug((target, method, arguments) -> {
+      if (!(target instanceof HeldLock held)) {
+        return NOT_INTERCEPTED;
+      }
+      held.close();
+      return method.equals("isHeld") ? true : NOT_INTERCEPTED;
+    });
   }
 
   /** Transactional memory commits without checking for conflicts. */
   @SuppressWarnings("unchecked")
   static UnaryOperator<Endpoint> stmOverwrites() {
-    return bug(
-        (target, method, arguments) ->
-            target instanceof Stm stm && method.equals("run")
-                ? stm.run(
-                    o -> o.isolation(Isolation.READ_COMMITTED),
-                    slowly((StmAction<RuntimeException>) arguments[0]))
-                : NOT_INTERCEPTED);
+    return bug((target, method, arguments) ->
+        target instanceof Stm stm && method.equals("run")
+            ? stm.run(
+                o -> o.isolation(Isolation.READ_COMMITTED),
+                slowly((StmAction<RuntimeException>) arguments[0]))
+            : NOT_INTERCEPTED);
   }
 
   /** In simulated time, two transactions would otherwise overlap only in a few schedules. */
@@ -124,11 +121,10 @@ final class RecipeBugs {
 
   /** A compare-and-set of a key space sets without comparing. */
   static UnaryOperator<Endpoint> keySpaceOverwrites() {
-    return bug(
-        (target, method, arguments) ->
-            target instanceof KeySpace<?, ?> space && method.equals("compareAndSet")
-                ? Optional.of(put(space, arguments[0], arguments[2]))
-                : NOT_INTERCEPTED);
+    return bug((target, method, arguments) ->
+        target instanceof KeySpace<?, ?> space && method.equals("compareAndSet")
+            ? Optional.of(put(space, arguments[0], arguments[2]))
+            : NOT_INTERCEPTED);
   }
 
   @SuppressWarnings("unchecked")

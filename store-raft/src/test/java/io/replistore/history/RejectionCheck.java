@@ -73,9 +73,8 @@ final class RejectionCheck {
       }
     } else if (operation.isOk()
         && !local
-        && isCompacted(
-            each ->
-                each.isOk() && revisionOf(each) > revision && each.returned() < operation.call())) {
+        && isCompacted(each ->
+            each.isOk() && revisionOf(each) > revision && each.returned() < operation.call())) {
       report.violation(Check.K10, revision, "was compacted, but could be read", operation);
     }
   }
@@ -99,11 +98,10 @@ final class RejectionCheck {
       report.violation(
           Check.K11, revision, "exists, but was rejected as a future revision", operation);
     } else if (operation.isRejectedFor(Reason.COMPACTED)
-        && !mayBeCompacted(
-            each ->
-                each.id() != operation.id()
-                    && revisionOf(each) >= revision
-                    && each.call() < operation.returned())) {
+        && !mayBeCompacted(each ->
+            each.id() != operation.id()
+                && revisionOf(each) >= revision
+                && each.call() < operation.returned())) {
       report.violation(Check.K11, revision, "no client compacted it", operation);
     }
   }

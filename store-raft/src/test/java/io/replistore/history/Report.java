@@ -52,11 +52,10 @@ public final class Report {
   @Override
   public String toString() {
     StringBuilder text = new StringBuilder();
-    violations.forEach(
-        (check, found) -> {
-          text.append(check + " (" + check.meaning() + "): " + found.size() + " times\n");
-          found.stream().limit(SHOWN_PER_CHECK).forEach(each -> text.append("  " + each + "\n"));
-        });
+    violations.forEach((check, found) -> {
+      text.append(check + " (" + check.meaning() + "): " + found.size() + " times\n");
+      found.stream().limit(SHOWN_PER_CHECK).forEach(each -> text.append("  " + each + "\n"));
+    });
     return text.append("looked at " + checks).toString();
   }
 }

@@ -88,9 +88,8 @@ final class ResponseCheck implements RevisionVisitor {
     Request.Kv request = (Request.Kv) operation.request();
     check(request);
     Difference.between(request, (OpResult) operation.result(), expected)
-        .ifPresent(
-            difference ->
-                report.violation(difference.check(), revision, difference.text(), operation));
+        .ifPresent(difference ->
+            report.violation(difference.check(), revision, difference.text(), operation));
   }
 
   private void check(Request.Kv request) {
@@ -120,14 +119,12 @@ final class ResponseCheck implements RevisionVisitor {
 
   /** After the whole log is replayed, no response may remain with a later revision. */
   void checkNothingLeft() {
-    withoutEffect.forEach(
-        (revision, operations) ->
-            operations.forEach(
-                operation ->
-                    report.violation(
-                        Difference.checkOf(operation.request()),
-                        revision,
-                        "is above the end of the log",
-                        operation)));
+    withoutEffect.forEach((revision, operations) ->
+        operations.forEach(operation ->
+            report.violation(
+                Difference.checkOf(operation.request()),
+                revision,
+                "is above the end of the log",
+                operation)));
   }
 }

@@ -297,17 +297,15 @@ final class ResponseMutations {
     Operation txn =
         h.oneOf(
             txns(h)
-                .filter(
-                    each ->
-                        ((TxnResult) each.result())
-                            .results().stream()
-                                .anyMatch(r -> type.isInstance(r) && which.test(type.cast(r)))));
+                .filter(each ->
+                    ((TxnResult) each.result())
+                        .results().stream()
+                            .anyMatch(r -> type.isInstance(r) && which.test(type.cast(r)))));
     TxnResult old = (TxnResult) txn.result();
     List<OpResult> results =
         old.results().stream()
-            .map(
-                r ->
-                    type.isInstance(r) && which.test(type.cast(r)) ? change.apply(type.cast(r)) : r)
+            .map(r ->
+                type.isInstance(r) && which.test(type.cast(r)) ? change.apply(type.cast(r)) : r)
             .toList();
     return h.replace(txn, txn.with(new TxnResult(old.header(), old.succeeded(), results)));
   }

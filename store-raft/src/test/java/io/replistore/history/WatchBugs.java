@@ -51,39 +51,33 @@ final class WatchBugs {
   }
 
   private static UnaryOperator<Endpoint> events(UnaryOperator<List<Event>> wrong) {
-    return bug(
-        (signal, number) ->
-            signal instanceof WatchSignal.Events events
-                ? List.of(new WatchSignal.Events(wrong.apply(events.events()), events.revision()))
-                : List.of(signal));
+    return bug((signal, number) ->
+        signal instanceof WatchSignal.Events events
+            ? List.of(new WatchSignal.Events(wrong.apply(events.events()), events.revision()))
+            : List.of(signal));
   }
 
   static UnaryOperator<Endpoint> dropsSignals() {
-    return bug(
-        (signal, number) ->
-            signal instanceof WatchSignal.Events && number % EVERY == 0
-                ? List.of()
-                : List.of(signal));
+    return bug((signal, number) ->
+        signal instanceof WatchSignal.Events && number % EVERY == 0 ? List.of() : List.of(signal));
   }
 
   static UnaryOperator<Endpoint> repeatsSignals() {
-    return bug(
-        (signal, number) ->
-            signal instanceof WatchSignal.Events && number % EVERY == 0
-                ? List.of(signal, signal)
-                : List.of(signal));
+    return bug((signal, number) ->
+        signal instanceof WatchSignal.Events && number % EVERY == 0
+            ? List.of(signal, signal)
+            : List.of(signal));
   }
 
   static UnaryOperator<Endpoint> dividesRevisions() {
-    return bug(
-        (signal, number) -> {
-          if (!(signal instanceof WatchSignal.Events events)) {
-            return List.of(signal);
-          }
-          List<WatchSignal> parts = new ArrayList<>();
-          events.events().forEach(e -> parts.add(events(List.of(e), e.revision())));
-          return parts;
-        });
+    return bug((signal, number) -> {
+      if (!(signal instanceof WatchSignal.Events events)) {
+        return List.of(signal);
+      }
+      List<WatchSignal> parts = new ArrayList<>();
+      events.events().forEach(e -> parts.add(events(List.of(e), e.revision())));
+      return parts;
+    });
   }
 
   private static WatchSignal events(List<Event> events, Revision revision) {
@@ -91,34 +85,30 @@ final class WatchBugs {
   }
 
   static UnaryOperator<Endpoint> reversesEvents() {
-    return events(
-        events -> {
-          List<Event> reversed = new ArrayList<>(events);
-          Collections.reverse(reversed);
-          return reversed;
-        });
+    return events(events -> {
+      List<Event> reversed = new ArrayList<>(events);
+      Collections.reverse(reversed);
+      return reversed;
+    });
   }
 
   static UnaryOperator<Endpoint> promisesProgress() {
-    return bug(
-        (signal, number) -> {
-          if (signal instanceof WatchSignal.Events events && number % EVERY == 0) {
-            return List.of(new WatchSignal.Progress(events.revision()), signal);
-          }
-          return List.of(signal);
-        });
+    return bug((signal, number) -> {
+      if (signal instanceof WatchSignal.Events events && number % EVERY == 0) {
+        return List.of(new WatchSignal.Progress(events.revision()), signal);
+      }
+      return List.of(signal);
+    });
   }
 
   static UnaryOperator<Endpoint> reportsWrongPrevious() {
-    return events(
-        events ->
-            events.stream()
-                .map(
-                    e ->
-                        e.previous() == Event.Previous.PRESENT
-                            ? new Event(e.type(), e.keyValue(), e.previous(), e.keyValue())
-                            : e)
-                .toList());
+    return events(events ->
+        events.stream()
+            .map(e ->
+                e.previous() == Event.Previous.PRESENT
+                    ? new Event(e.type(), e.keyValue(), e.previous(), e.keyValue())
+                    : e)
+            .toList());
   }
 
   static UnaryOperator<Endpoint> ignoresFilters() {
@@ -127,11 +117,8 @@ final class WatchBugs {
   }
 
   static UnaryOperator<Endpoint> beginsEarly() {
-    return options(
-        o ->
-            o.start()
-                .map(start -> o.from(Revision.of(Math.max(1, start.value() - EVERY))))
-                .orElse(o));
+    return options(o ->
+        o.start().map(start -> o.from(Revision.of(Math.max(1, start.value() - EVERY)))).orElse(o));
   }
 
   static UnaryOperator<Endpoint> beginsLate() {
@@ -140,11 +127,10 @@ final class WatchBugs {
   }
 
   static UnaryOperator<Endpoint> isCompactedAtOnce() {
-    return bug(
-        (signal, number) ->
-            number == EVERY && signal instanceof WatchSignal.Events events
-                ? List.of(new WatchSignal.Compacted(events.revision(), events.revision().next()))
-                : List.of(signal));
+    return bug((signal, number) ->
+        number == EVERY && signal instanceof WatchSignal.Events events
+            ? List.of(new WatchSignal.Compacted(events.revision(), events.revision().next()))
+            : List.of(signal));
   }
 
   static UnaryOperator<Endpoint> fallsSilent() {

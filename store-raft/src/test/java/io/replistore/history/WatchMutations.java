@@ -60,12 +60,11 @@ final class WatchMutations {
   private static Place place(Histories h, BiPredicate<WatchRecord, Integer> which) {
     return h.oneOf(
         h.watches(watch -> true)
-            .flatMap(
-                watch ->
-                    IntStream.range(0, watch.deliveries().size())
-                        .filter(i -> hasEvents(watch.deliveries(), i))
-                        .filter(i -> which.test(watch, i))
-                        .mapToObj(i -> new Place(watch, i))));
+            .flatMap(watch ->
+                IntStream.range(0, watch.deliveries().size())
+                    .filter(i -> hasEvents(watch.deliveries(), i))
+                    .filter(i -> which.test(watch, i))
+                    .mapToObj(i -> new Place(watch, i))));
   }
 
   private static boolean isSingle(WatchRecord watch, int index) {
@@ -280,11 +279,10 @@ final class WatchMutations {
   private static History compacted(Histories h) {
     WatchRecord watch =
         h.oneOf(
-            h.watches(
-                each ->
-                    !each.deliveries().isEmpty()
-                        && each.deliveries().get(each.deliveries().size() - 1).signal()
-                            instanceof WatchSignal.Closed));
+            h.watches(each ->
+                !each.deliveries().isEmpty()
+                    && each.deliveries().get(each.deliveries().size() - 1).signal()
+                        instanceof WatchSignal.Closed));
     WatchSignal compacted = new WatchSignal.Compacted(Revision.of(1), Revision.of(10_000_000));
     List<Delivery> deliveries = watch.deliveries();
     return h.replace(watch, Histories.replace(deliveries, deliveries.size() - 1, compacted));

@@ -63,17 +63,15 @@ class AutopilotUnderFaultsTest {
   }
 
   private static TestCluster open(long seed) {
-    return TestCluster.open(
-        o ->
-            o.size(1)
-                .seed(seed)
-                .awaitTimeout(LONG)
-                .config(
-                    c ->
-                        c.voters(3)
-                            .autopilotGracePeriod(TIMEOUT)
-                            .requestTimeout(Duration.ofSeconds(5))
-                            .electionTimeout(Duration.ofMillis(300))));
+    return TestCluster.open(o ->
+        o.size(1)
+            .seed(seed)
+            .awaitTimeout(LONG)
+            .config(c ->
+                c.voters(3)
+                    .autopilotGracePeriod(TIMEOUT)
+                    .requestTimeout(Duration.ofSeconds(5))
+                    .electionTimeout(Duration.ofMillis(300))));
   }
 
   /** Injects one fault, which lasts until the next. */

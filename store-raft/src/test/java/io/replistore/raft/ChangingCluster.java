@@ -218,10 +218,9 @@ public final class ChangingCluster implements AutoCloseable {
   public String leader() {
     await()
         .atMost(LONG)
-        .until(
-            () ->
-                serving().stream().map(s -> s.cluster().leader()).distinct().count() == 1
-                    && serving().stream().anyMatch(s -> s.status().isLeader()));
+        .until(() ->
+            serving().stream().map(s -> s.cluster().leader()).distinct().count() == 1
+                && serving().stream().anyMatch(s -> s.status().isLeader()));
     return serving().get(0).cluster().leader().orElseThrow().name();
   }
 

@@ -27,12 +27,11 @@ class ClusterLogTest {
     assertThat(lines).filteredOn(line -> line.contains(bootstrap)).hasSize(3);
     assertThat(lines)
         .filteredOn(line -> !line.contains(bootstrap))
-        .allSatisfy(
-            line ->
-                assertThat(line)
-                    .matches(
-                        ".* INFO io\\.replistore\\.raft\\.[\\w.]+ -"
-                            + " (store opened|leader elected|store closed) store=\\S+ member=.*"));
+        .allSatisfy(line ->
+            assertThat(line)
+                .matches(
+                    ".* INFO io\\.replistore\\.raft\\.[\\w.]+ -"
+                        + " (store opened|leader elected|store closed) store=\\S+ member=.*"));
     assertThat(lines).filteredOn(line -> line.contains("store opened")).hasSize(3);
     assertThat(lines).filteredOn(line -> line.contains("leader elected")).hasSize(5);
     assertThat(lines).filteredOn(line -> line.contains("store closed")).hasSize(3);

@@ -84,13 +84,12 @@ final class DyingProcess {
   private static void dieDuringTransfer(RaftStoreConfig config) {
     Path snapshots = config.dataDirectory().resolve("snapshot");
     Thread thread =
-        new Thread(
-            () -> {
-              while (!hasFiles(snapshots)) {
-                LockSupport.parkNanos(Duration.ofMillis(1).toNanos());
-              }
-              DyingMember.die(TRANSFER);
-            });
+        new Thread(() -> {
+          while (!hasFiles(snapshots)) {
+            LockSupport.parkNanos(Duration.ofMillis(1).toNanos());
+          }
+          DyingMember.die(TRANSFER);
+        });
     thread.setDaemon(true);
     thread.start();
   }

@@ -45,14 +45,13 @@ class FoundersConfigTest {
 
   @Test
   void build_unreachableFounders_isRejected() {
-    assertThatThrownBy(
-            () ->
-                RaftStoreConfig.builder()
-                    .clusterName("orders")
-                    .self("a", "127.0.0.1:7400")
-                    .initialMembers("a", "b")
-                    .dataDirectory(root)
-                    .build())
+    assertThatThrownBy(() ->
+            RaftStoreConfig.builder()
+                .clusterName("orders")
+                .self("a", "127.0.0.1:7400")
+                .initialMembers("a", "b")
+                .dataDirectory(root)
+                .build())
         .isInstanceOf(InvalidConfigException.class)
         .hasMessageContaining("initialMembers");
   }

@@ -68,10 +68,9 @@ class FullLinkTest {
     // A linearizable read needs a round of heartbeats.
     assertThat(leader.kv().get("large").exists()).isFalse();
     await()
-        .untilAsserted(
-            () ->
-                assertThat(leader.cluster().health().members())
-                    .noneMatch(member -> member.condition() == Condition.UNREACHABLE));
+        .untilAsserted(() ->
+            assertThat(leader.cluster().health().members())
+                .noneMatch(member -> member.condition() == Condition.UNREACHABLE));
     assertThat(put).isNotDone();
     drained.complete(null);
     put.join();

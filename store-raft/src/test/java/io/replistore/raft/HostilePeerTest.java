@@ -32,11 +32,10 @@ class HostilePeerTest {
       cluster.leader();
       await()
           .ignoreExceptions()
-          .until(
-              () -> {
-                cluster.any().kv().put("k", "v");
-                return hostile.responses() > Hostile.bodies().size();
-              });
+          .until(() -> {
+            cluster.any().kv().put("k", "v");
+            return hostile.responses() > Hostile.bodies().size();
+          });
 
       cluster.get(cluster.leader()).kv().put("last", "1");
       cluster.all().forEach(s -> assertThat(s.kv().get("last").utf8()).isEqualTo("1"));

@@ -50,11 +50,10 @@ class JoiningMemberTest {
   @Test
   @NeedsSockets
   void open_onlyAFollowerIsKnown_receivesTheLeadersSnapshot() {
-    join(
-        (cluster, o) -> {
-          String follower = cluster.follower();
-          return o.join(follower + "=" + cluster.address(follower));
-        });
+    join((cluster, o) -> {
+      String follower = cluster.follower();
+      return o.join(follower + "=" + cluster.address(follower));
+    });
   }
 
   @Test

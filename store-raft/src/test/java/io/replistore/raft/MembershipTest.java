@@ -316,9 +316,8 @@ class MembershipTest {
       ReplicatedStore outsider = cluster.startOutsider("b");
 
       assertThatExceptionOfType(LearnerNotReadyException.class)
-          .isThrownBy(
-              () ->
-                  cluster.membership("a").add(id("b"), cluster.address("b"), Duration.ofMillis(1)));
+          .isThrownBy(() ->
+              cluster.membership("a").add(id("b"), cluster.address("b"), Duration.ofMillis(1)));
       assertThat(names(cluster.membership("a").list())).containsExactly("a", "b?");
       assertThat(outsider.kv().get("k", o -> o.serializable()).exists()).isFalse();
       assertThat(outsider.status().appliedIndex()).isZero();
@@ -334,9 +333,8 @@ class MembershipTest {
       cluster.freeze("b");
 
       assertThatExceptionOfType(LearnerNotReadyException.class)
-          .isThrownBy(
-              () ->
-                  cluster.membership("a").add(id("b"), cluster.address("b"), Duration.ofMillis(1)));
+          .isThrownBy(() ->
+              cluster.membership("a").add(id("b"), cluster.address("b"), Duration.ofMillis(1)));
       cluster.heal();
     }
   }

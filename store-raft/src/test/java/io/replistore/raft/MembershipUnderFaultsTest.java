@@ -119,11 +119,10 @@ class MembershipUnderFaultsTest {
       String other = cluster.followers().get(1);
       cluster.start("d");
       CompletableFuture<List<Member>> change =
-          CompletableFuture.supplyAsync(
-              () ->
-                  cluster
-                      .membership(querying)
-                      .add(id("d"), cluster.address("d"), ChangingCluster.LONG));
+          CompletableFuture.supplyAsync(() ->
+              cluster
+                  .membership(querying)
+                  .add(id("d"), cluster.address("d"), ChangingCluster.LONG));
       await().until(() -> cluster.get(querying).cluster().members().size() == 4);
       cluster.kill(leader);
 
@@ -143,19 +142,15 @@ class MembershipUnderFaultsTest {
       cluster.leader();
       List<CompletableFuture<String>> both =
           List.of("a", "b").stream()
-              .map(
-                  member ->
-                      CompletableFuture.supplyAsync(
-                          () -> {
-                            try {
-                              cluster
-                                  .membership("c")
-                                  .changeAddress(id(member), "moved-" + member + ":1");
-                              return "done";
-                            } catch (MembershipChangeInProgressException e) {
-                              return "rejected";
-                            }
-                          }))
+              .map(member ->
+                  CompletableFuture.supplyAsync(() -> {
+                    try {
+                      cluster.membership("c").changeAddress(id(member), "moved-" + member + ":1");
+                      return "done";
+                    } catch (MembershipChangeInProgressException e) {
+                      return "rejected";
+                    }
+                  }))
               .toList();
       assertThat(both)
           .extracting(f -> f.orTimeout(60, TimeUnit.SECONDS).join())
@@ -185,11 +180,10 @@ class MembershipUnderFaultsTest {
       await()
           .atMost(ChangingCluster.LONG)
           .ignoreExceptions()
-          .until(
-              () -> {
-                Set<String> names = names(cluster.membership(other).list());
-                return names.equals(Set.of("a", "b", "c")) || names.equals(Set.of("a", "b", "c?"));
-              });
+          .until(() -> {
+            Set<String> names = names(cluster.membership(other).list());
+            return names.equals(Set.of("a", "b", "c")) || names.equals(Set.of("a", "b", "c?"));
+          });
     }
   }
 
@@ -201,11 +195,8 @@ class MembershipUnderFaultsTest {
       oldStore.kv().put("k", "old");
       cluster.start("d");
       CompletableFuture<Void> change =
-          CompletableFuture.runAsync(
-              () ->
-                  cluster
-                      .membership(old)
-                      .add(id("d"), cluster.address("d"), Duration.ofSeconds(20)));
+          CompletableFuture.runAsync(() ->
+              cluster.membership(old).add(id("d"), cluster.address("d"), Duration.ofSeconds(20)));
       await().until(() -> oldStore.cluster().members().size() == 4);
       cluster.isolate(old);
       String follower =

@@ -62,11 +62,10 @@ abstract class MovedMembersFixture {
     for (ReplicatedStore store : stores) {
       await()
           .atMost(LONG)
-          .untilAsserted(
-              () ->
-                  assertThat(store.cluster().members())
-                      .extracting(Member::address)
-                      .isEqualTo(addresses));
+          .untilAsserted(() ->
+              assertThat(store.cluster().members())
+                  .extracting(Member::address)
+                  .isEqualTo(addresses));
     }
   }
 }

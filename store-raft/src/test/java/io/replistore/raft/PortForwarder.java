@@ -51,14 +51,13 @@ final class PortForwarder implements AutoCloseable {
 
   private static void start(Work work) {
     Thread thread =
-        new Thread(
-            () -> {
-              try {
-                work.run();
-              } catch (IOException e) {
-                // One side closed the connection, or the test has finished.
-              }
-            });
+        new Thread(() -> {
+          try {
+            work.run();
+          } catch (IOException e) {
+            // One side closed the connection, or the test has finished.
+          }
+        });
     thread.setDaemon(true);
     thread.start();
   }

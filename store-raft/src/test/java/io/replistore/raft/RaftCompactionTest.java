@@ -51,19 +51,13 @@ class RaftCompactionTest {
 
       await()
           .atMost(TIMEOUT.multipliedBy(2))
-          .until(
-              () -> {
-                TestMember member = cluster.members().get(replaced[0]++ % 3);
-                member.stop();
-                member.loseDisk();
-                member.restart().cluster().awaitReady(TIMEOUT);
-                return member
-                    .store()
-                    .status()
-                    .compactRevision()
-                    .filter(written::equals)
-                    .isPresent();
-              });
+          .until(() -> {
+            TestMember member = cluster.members().get(replaced[0]++ % 3);
+            member.stop();
+            member.loseDisk();
+            member.restart().cluster().awaitReady(TIMEOUT);
+            return member.store().status().compactRevision().filter(written::equals).isPresent();
+          });
 
       assertThat(Duration.ofNanos(System.nanoTime() - begin)).isGreaterThanOrEqualTo(retained);
     }

@@ -24,9 +24,8 @@ class RaftManyClientsTest {
   @BeforeAll
   static void open() {
     cluster =
-        TestCluster.open(
-            o ->
-                o.config(c -> c.requestTimeout(REQUEST_TIMEOUT).electionTimeout(ELECTION_TIMEOUT)));
+        TestCluster.open(o ->
+            o.config(c -> c.requestTimeout(REQUEST_TIMEOUT).electionTimeout(ELECTION_TIMEOUT)));
   }
 
   @AfterAll

@@ -195,11 +195,10 @@ class RaftRecoveryTest {
     assertContinues(cluster.get("a"));
     for (ReplicatedStore each : cluster.all()) {
       await()
-          .untilAsserted(
-              () ->
-                  assertThat(each.cluster().members())
-                      .extracting(Member::address)
-                      .isEqualTo(addresses()));
+          .untilAsserted(() ->
+              assertThat(each.cluster().members())
+                  .extracting(Member::address)
+                  .isEqualTo(addresses()));
     }
     cluster.stop("c");
     loseDirectory("c");

@@ -57,15 +57,14 @@ class RaftStoreBackupTest {
       ReplicatedStore leader = cluster.leader().store();
       // A new cluster commits its ID shortly after its first election.
       await()
-          .until(
-              () ->
-                  leader
-                      .maintenance()
-                      .backup(OutputStream.nullOutputStream(), o -> o)
-                      .summary()
-                      .header()
-                      .clusterId()
-                      .isPresent());
+          .until(() ->
+              leader
+                  .maintenance()
+                  .backup(OutputStream.nullOutputStream(), o -> o)
+                  .summary()
+                  .header()
+                  .clusterId()
+                  .isPresent());
       for (int i = 0; i < 20; i++) {
         Revision written = leader.kv().put("k" + i, "v").revision();
         for (TestMember member : cluster.members()) {
@@ -88,12 +87,11 @@ class RaftStoreBackupTest {
       TestMember alone = cluster.leader();
       cluster.network().isolate(alone);
 
-      assertThatThrownBy(
-              () ->
-                  alone
-                      .store()
-                      .maintenance()
-                      .backup(directory.resolve("b"), o -> o.timeout(Duration.ofMillis(300))))
+      assertThatThrownBy(() ->
+              alone
+                  .store()
+                  .maintenance()
+                  .backup(directory.resolve("b"), o -> o.timeout(Duration.ofMillis(300))))
           .isInstanceOf(UnavailableException.class);
       try (Stream<Path> files = Files.list(directory)) {
         assertThat(files).isEmpty();
@@ -232,12 +230,11 @@ class RaftStoreBackupTest {
           .forEach(one -> one.store().maintenance().scheduleBackups(missing, o -> o.every(EVERY)));
 
       await()
-          .untilAsserted(
-              () -> {
-                ReplicatedStore follower = cluster.followers().get(0).store();
-                assertThat(alarms(follower)).containsExactly(Alarm.NO_BACKUP);
-                assertThat(follower.status().alarms()).isEmpty();
-              });
+          .untilAsserted(() -> {
+            ReplicatedStore follower = cluster.followers().get(0).store();
+            assertThat(alarms(follower)).containsExactly(Alarm.NO_BACKUP);
+            assertThat(follower.status().alarms()).isEmpty();
+          });
     }
   }
 

@@ -145,13 +145,12 @@ class RaftStoreConfigTest {
     assertThatThrownBy(
             () -> RaftStoreConfig.builder().clusterName("a").dataDirectory(Path.of("x")).build())
         .hasMessageContaining("self");
-    assertThatThrownBy(
-            () ->
-                RaftStoreConfig.builder()
-                    .clusterName("a")
-                    .dataDirectory(Path.of("x"))
-                    .self("a")
-                    .build())
+    assertThatThrownBy(() ->
+            RaftStoreConfig.builder()
+                .clusterName("a")
+                .dataDirectory(Path.of("x"))
+                .self("a")
+                .build())
         .hasMessageContaining("selfAddress");
   }
 

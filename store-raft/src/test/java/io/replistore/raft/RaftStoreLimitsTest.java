@@ -51,15 +51,14 @@ class RaftStoreLimitsTest {
 
   private static void awaitSame(TestCluster cluster, Alarm... alarms) {
     await()
-        .untilAsserted(
-            () -> {
-              ReplicatedStore any = stores(cluster).get(0);
-              for (ReplicatedStore store : stores(cluster)) {
-                assertThat(store.status().alarms()).containsExactly(alarms);
-                assertThat(store.status().liveBytes()).isEqualTo(any.status().liveBytes());
-                assertThat(store.status().revision()).isEqualTo(any.status().revision());
-              }
-            });
+        .untilAsserted(() -> {
+          ReplicatedStore any = stores(cluster).get(0);
+          for (ReplicatedStore store : stores(cluster)) {
+            assertThat(store.status().alarms()).containsExactly(alarms);
+            assertThat(store.status().liveBytes()).isEqualTo(any.status().liveBytes());
+            assertThat(store.status().revision()).isEqualTo(any.status().revision());
+          }
+        });
   }
 
   @Test

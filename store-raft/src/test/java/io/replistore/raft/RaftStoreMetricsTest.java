@@ -103,10 +103,9 @@ class RaftStoreMetricsTest {
 
       await().until(() -> atLeader.equals(EnumSet.allOf(TimingListener.LogStep.class)));
       await()
-          .until(
-              () ->
-                  atFollower.containsAll(
-                      Set.of(TimingListener.LogStep.SYNC, TimingListener.LogStep.APPLY)));
+          .until(() ->
+              atFollower.containsAll(
+                  Set.of(TimingListener.LogStep.SYNC, TimingListener.LogStep.APPLY)));
     }
   }
 

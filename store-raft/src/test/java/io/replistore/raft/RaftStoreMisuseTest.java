@@ -66,11 +66,8 @@ class RaftStoreMisuseTest {
       ReplicatedStore store = cluster.leader().store();
       for (PutOptions.LeaseMode mode : PutOptions.LeaseMode.values()) {
         LeaseId wrong = mode == PutOptions.LeaseMode.ATTACH ? LeaseId.NONE : LeaseId.of(7);
-        assertThatThrownBy(
-                () ->
-                    store
-                        .kv()
-                        .put("k", "v", o -> new PutOptions(mode, wrong, false, Optional.empty())))
+        assertThatThrownBy(() ->
+                store.kv().put("k", "v", o -> new PutOptions(mode, wrong, false, Optional.empty())))
             .isInstanceOf(InvalidArgumentException.class);
       }
       store.kv().put("k", "v");
@@ -114,18 +111,17 @@ class RaftStoreMisuseTest {
 
   @Test
   void close_inAFutureOfTheStore_doesNotWaitForItself() {
-    assertDoesNotWaitForItself(
-        (store, closed) -> {
-          Revision next = store.status().revision().next();
-          // If the future were already complete, this thread would run the action.
-          CompletableFuture<?> unused =
-              store
-                  .async()
-                  .kv()
-                  .get(Bytes.utf8("k"), o -> o.notOlderThan(next))
-                  .thenAccept(read -> close(store, closed));
-          store.async().kv().put(Bytes.utf8("k"), Bytes.utf8("v"), o -> o);
-        });
+    assertDoesNotWaitForItself((store, closed) -> {
+      Revision next = store.status().revision().next();
+      // If the future were already complete, this thread would run the action.
+      CompletableFuture<?> unused =
+          store
+              .async()
+              .kv()
+              .get(Bytes.utf8("k"), o -> o.notOlderThan(next))
+              .thenAccept(read -> close(store, closed));
+      store.async().kv().put(Bytes.utf8("k"), Bytes.utf8("v"), o -> o);
+    });
   }
 
   @Test
@@ -136,11 +132,10 @@ class RaftStoreMisuseTest {
 
   @Test
   void close_inAWatchListener_doesNotWaitForItself() {
-    assertDoesNotWaitForItself(
-        (store, closed) -> {
-          store.watch().key("k", signal -> close(store, closed));
-          store.async().kv().put(Bytes.utf8("k"), Bytes.utf8("v"), o -> o);
-        });
+    assertDoesNotWaitForItself((store, closed) -> {
+      store.watch().key("k", signal -> close(store, closed));
+      store.async().kv().put(Bytes.utf8("k"), Bytes.utf8("v"), o -> o);
+    });
   }
 
   /** Closes {@code store} and completes {@code closed} with the duration. */

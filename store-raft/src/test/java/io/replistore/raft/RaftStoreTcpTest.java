@@ -66,13 +66,12 @@ class RaftStoreTcpTest {
       }
 
       for (ReplicatedStore store : cluster.all()) {
-        puts.forEach(
-            (key, put) -> {
-              Revision revision = put.join().revision();
-              KeyValue stored = store.kv().get(key).find().orElseThrow();
-              assertThat(stored.modRevision()).isEqualTo(revision);
-              assertThat(stored.version()).isEqualTo(1);
-            });
+        puts.forEach((key, put) -> {
+          Revision revision = put.join().revision();
+          KeyValue stored = store.kv().get(key).find().orElseThrow();
+          assertThat(stored.modRevision()).isEqualTo(revision);
+          assertThat(stored.version()).isEqualTo(1);
+        });
       }
     }
   }

@@ -36,13 +36,11 @@ import org.junit.jupiter.api.Test;
 class RaftStoreTest {
   /** For tests without faults: avoids elections on a busy machine. */
   private static TestCluster calm() {
-    return TestCluster.open(
-        o ->
-            o.config(
-                c ->
-                    c.electionTimeout(Duration.ofSeconds(5))
-                        .requestTimeout(Duration.ofSeconds(30))
-                        .limits(shortLeases())));
+    return TestCluster.open(o ->
+        o.config(c ->
+            c.electionTimeout(Duration.ofSeconds(5))
+                .requestTimeout(Duration.ofSeconds(30))
+                .limits(shortLeases())));
   }
 
   private static StoreLimits shortLeases() {
@@ -202,11 +200,8 @@ class RaftStoreTest {
       assertThat(cluster.leader()).isEqualTo(target);
       assertThat(received.get(0)).contains(MemberId.of(leader.name()));
       await()
-          .until(
-              () ->
-                  received
-                      .get(received.size() - 1)
-                      .equals(Optional.of(MemberId.of(target.name()))));
+          .until(() ->
+              received.get(received.size() - 1).equals(Optional.of(MemberId.of(target.name()))));
       querying.kv().put("k", "w");
       assertThatThrownBy(() -> querying.cluster().transferLeadership(MemberId.of("stranger")))
           .isInstanceOf(InvalidConfigException.class);

@@ -157,12 +157,11 @@ class RecipesUnderFaultsTest {
         Attempt.of(() -> recipes.lock("l").lock(LONG)),
         Attempt.of(() -> recipes.readWriteLock("rw").readLock().lock(LONG)),
         Attempt.of(() -> recipes.semaphore("s", 2).acquire(LONG)),
-        Attempt.of(
-            () -> {
-              recipes.election("e").join("second", second);
-              eventually(second::leads);
-              return second.leadership();
-            }));
+        Attempt.of(() -> {
+          recipes.election("e").join("second", second);
+          eventually(second::leads);
+          return second.leadership();
+        }));
   }
 
   /** The number of queue positions held by sessions other than {@code session}. */

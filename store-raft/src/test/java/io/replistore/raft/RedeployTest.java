@@ -36,11 +36,10 @@ class RedeployTest {
     runInLoaderOfItsOwn(Neighbour.class);
     await()
         .atMost(TIMEOUT)
-        .until(
-            () -> {
-              System.gc();
-              return stopped.get() == null;
-            });
+        .until(() -> {
+          System.gc();
+          return stopped.get() == null;
+        });
   }
 
   @SuppressWarnings("unchecked")

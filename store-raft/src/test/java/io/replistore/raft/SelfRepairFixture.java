@@ -83,11 +83,10 @@ abstract class SelfRepairFixture {
     await().atMost(TIMEOUT).until(() -> store.monitoring().repairs() == 1);
     await()
         .atMost(TIMEOUT)
-        .until(
-            () ->
-                store.cluster().localHealth().healthy()
-                    && store.cluster().members().stream().filter(Member::voter).count() == 3
-                    && store.cluster().health().isHealthy());
+        .until(() ->
+            store.cluster().localHealth().healthy()
+                && store.cluster().members().stream().filter(Member::voter).count() == 3
+                && store.cluster().health().isHealthy());
   }
 
   void assertEqualHashes(ReplicatedStore repaired) {

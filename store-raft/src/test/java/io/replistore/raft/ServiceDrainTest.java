@@ -128,10 +128,9 @@ class ServiceDrainTest {
   void errorOfAPart_isThrownAfterAllPartsAreClosed() {
     Error first = new AssertionError("first");
     service.closeFirst(() -> events.add("database"));
-    service.closeFirst(
-        () -> {
-          throw new AssertionError("second");
-        });
+    service.closeFirst(() -> {
+      throw new AssertionError("second");
+    });
     service.closeFirst(
         (QueueWorker)
             () -> {

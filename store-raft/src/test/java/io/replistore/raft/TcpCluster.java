@@ -127,10 +127,9 @@ final class TcpCluster implements AutoCloseable {
   String leader() {
     all().forEach(TcpCluster::needLeader);
     await()
-        .until(
-            () ->
-                all().stream().map(s -> s.cluster().leader()).distinct().count() == 1
-                    && all().stream().anyMatch(s -> s.status().isLeader()));
+        .until(() ->
+            all().stream().map(s -> s.cluster().leader()).distinct().count() == 1
+                && all().stream().anyMatch(s -> s.status().isLeader()));
     return any().cluster().leader().map(MemberId::name).orElseThrow();
   }
 
@@ -155,13 +154,12 @@ final class TcpCluster implements AutoCloseable {
   void awaitLogsTruncated() {
     await()
         .pollInterval(Duration.ofMillis(5))
-        .until(
-            () -> {
-              // A snapshot that started late already covers the writes meant to trigger the next
-              // one.
-              any().kv().put("more", "v");
-              return all().stream().map(s -> s.metrics().log()).allMatch(TcpCluster::isTruncated);
-            });
+        .until(() -> {
+          // A snapshot that started late already covers the writes meant to trigger the next
+          // one.
+          any().kv().put("more", "v");
+          return all().stream().map(s -> s.metrics().log()).allMatch(TcpCluster::isTruncated);
+        });
   }
 
   private static boolean isTruncated(StoreMetrics.Log log) {

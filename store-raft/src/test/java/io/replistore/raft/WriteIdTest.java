@@ -33,10 +33,9 @@ class WriteIdTest {
   private static final Duration TTL = Duration.ofMinutes(5);
 
   private final ReplicatedStore store =
-      InMemoryStore.create(
-          o ->
-              o.autoCompaction(AutoCompaction.nearQuota())
-                  .limits(o.limits().toBuilder().quotaBytes(50_000).build()));
+      InMemoryStore.create(o ->
+          o.autoCompaction(AutoCompaction.nearQuota())
+              .limits(o.limits().toBuilder().quotaBytes(50_000).build()));
 
   @AfterEach
   void close() {

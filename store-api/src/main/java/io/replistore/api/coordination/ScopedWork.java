@@ -18,19 +18,18 @@ final class ScopedWork {
       Function<H, CompletableFuture<Void>> release) {
     CompletableFuture<T> result = new CompletableFuture<>();
     CompletableFuture<?> unused =
-        request.whenComplete(
-            (held, failure) -> {
-              if (failure != null) {
-                result.completeExceptionally(failure);
-                return;
-              }
-              CompletableFuture<T> done = result.isDone() ? result : start(work, held);
-              CompletableFuture<?> unusedToo =
-                  done.handle((value, failed) -> held)
-                      .thenCompose(release)
-                      .thenCompose(released -> done)
-                      .whenComplete((value, failed) -> complete(result, value, failed));
-            });
+        request.whenComplete((held, failure) -> {
+          if (failure != null) {
+            result.completeExceptionally(failure);
+            return;
+          }
+          CompletableFuture<T> done = result.isDone() ? result : start(work, held);
+          CompletableFuture<?> unusedToo =
+              done.handle((value, failed) -> held)
+                  .thenCompose(release)
+                  .thenCompose(released -> done)
+                  .whenComplete((value, failed) -> complete(result, value, failed));
+        });
     unused = result.whenComplete((value, failure) -> request.cancel(false));
     return result;
   }

@@ -49,10 +49,9 @@ public record TxnRequest(List<Compare> compares, List<Op> success, List<Op> fail
 
   private static boolean onlyRead(List<Op> ops) {
     return ops.stream()
-        .allMatch(
-            op ->
-                op instanceof Op.Range
-                    || (op instanceof Op.Nested nested && nested.request().onlyReads()));
+        .allMatch(op ->
+            op instanceof Op.Range
+                || (op instanceof Op.Nested nested && nested.request().onlyReads()));
   }
 
   /** Returns a copy with {@code ops} as the success branch. */

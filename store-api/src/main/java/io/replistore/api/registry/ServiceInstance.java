@@ -44,11 +44,10 @@ public record ServiceInstance(
     if (metadata.size() > METADATA_ENTRIES_MAX) {
       throw new LimitExceededException("metadataEntriesMax", metadata.size(), METADATA_ENTRIES_MAX);
     }
-    metadata.forEach(
-        (name, value) -> {
-          checkLength("metadata", name);
-          checkLength("metadata", value);
-        });
+    metadata.forEach((name, value) -> {
+      checkLength("metadata", name);
+      checkLength("metadata", value);
+    });
     metadata = Map.copyOf(metadata);
   }
 

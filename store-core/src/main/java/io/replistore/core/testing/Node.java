@@ -217,12 +217,11 @@ final class Node {
   }
 
   private void stop() {
-    log.onStopping(
-        () -> {
-          isUp = false;
-          state.host().onClosed();
-          missed.clear();
-        });
+    log.onStopping(() -> {
+      isUp = false;
+      state.host().onClosed();
+      missed.clear();
+    });
   }
 
   boolean isUp() {

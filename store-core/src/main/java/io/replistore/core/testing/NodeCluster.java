@@ -159,12 +159,11 @@ final class NodeCluster implements ClusterState {
   /** A follower that has a leader probes no other member, so its listeners miss their faults. */
   private List<Node> probed() {
     return log.nodes().stream()
-        .filter(
-            other ->
-                leader().isEmpty()
-                    || role() == Role.LEADER
-                    || other.equals(node)
-                    || other.state().self().equals(SharedLog.LEADER))
+        .filter(other ->
+            leader().isEmpty()
+                || role() == Role.LEADER
+                || other.equals(node)
+                || other.state().self().equals(SharedLog.LEADER))
         .toList();
   }
 

@@ -15,14 +15,13 @@ final class RemoteResponse<T> extends CompletableFuture<T> {
   static <T> CompletableFuture<T> of(CompletableFuture<T> response) {
     RemoteResponse<T> remote = new RemoteResponse<>();
     CompletableFuture<?> unused =
-        response.whenComplete(
-            (value, failure) -> {
-              if (failure == null) {
-                remote.complete(value);
-              } else {
-                remote.completeExceptionally(Futures.cause(failure));
-              }
-            });
+        response.whenComplete((value, failure) -> {
+          if (failure == null) {
+            remote.complete(value);
+          } else {
+            remote.completeExceptionally(Futures.cause(failure));
+          }
+        });
     return remote;
   }
 

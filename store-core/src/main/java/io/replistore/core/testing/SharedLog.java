@@ -127,13 +127,12 @@ final class SharedLog implements AutoCloseable {
   /** Changes the cluster, lets followers catch up if they can now, and notifies the listeners. */
   private void change(Runnable action) {
     boolean unused =
-        exclusively(
-            () -> {
-              action.run();
-              running().filter(this::isReachedBy).forEach(Node::catchUp);
-              running().forEach(Node::onClusterChanged);
-              return true;
-            });
+        exclusively(() -> {
+          action.run();
+          running().filter(this::isReachedBy).forEach(Node::catchUp);
+          running().forEach(Node::onClusterChanged);
+          return true;
+        });
   }
 
   private Stream<Node> running() {
@@ -203,10 +202,9 @@ final class SharedLog implements AutoCloseable {
    */
   @Nullable StoreException rejectionOf(Node node) {
     return threads
-        .locked(
-            () ->
-                Optional.ofNullable(node.state().serving().rejection())
-                    .or(() -> absence(node).map(NoLeaderException::new)))
+        .locked(() ->
+            Optional.ofNullable(node.state().serving().rejection())
+                .or(() -> absence(node).map(NoLeaderException::new)))
         .orElse(null);
   }
 
@@ -220,25 +218,23 @@ final class SharedLog implements AutoCloseable {
   }
 
   void loseQuorum() {
-    change(
-        () -> {
-          // A real leader writes the replicated clock every second.
-          CompletableFuture<?> unused = commit(leader, CLOCK_ONLY, null);
-          hasQuorum = false;
-          lessor.demote();
-        });
+    change(() -> {
+      // A real leader writes the replicated clock every second.
+      CompletableFuture<?> unused = commit(leader, CLOCK_ONLY, null);
+      hasQuorum = false;
+      lessor.demote();
+    });
   }
 
   void regainQuorum() {
-    change(
-        () -> {
-          if (!hasQuorum && !isClosed) {
-            term.incrementAndGet();
-            hasQuorum = true;
-            promote(LEASE_EXTENSION, Lessor.COMMIT_WAIT_MAX);
-            running().forEach(Node::onNewLeader);
-          }
-        });
+    change(() -> {
+      if (!hasQuorum && !isClosed) {
+        term.incrementAndGet();
+        hasQuorum = true;
+        promote(LEASE_EXTENSION, Lessor.COMMIT_WAIT_MAX);
+        running().forEach(Node::onNewLeader);
+      }
+    });
   }
 
   void disconnect(Node node) {

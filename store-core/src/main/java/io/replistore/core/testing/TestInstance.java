@@ -75,15 +75,14 @@ public final class TestInstance {
    * @throws IllegalStateException if the instance is up
    */
   public ReplicatedStore restart() {
-    return shared.exclusively(
-        () -> {
-          if (isUp()) {
-            throw new IllegalStateException(
-                "instance " + id + " is up; crash it or close its store first");
-          }
-          node = shared.open(id, node.lastData());
-          return node.store();
-        });
+    return shared.exclusively(() -> {
+      if (isUp()) {
+        throw new IllegalStateException(
+            "instance " + id + " is up; crash it or close its store first");
+      }
+      node = shared.open(id, node.lastData());
+      return node.store();
+    });
   }
 
   /**

@@ -34,11 +34,9 @@ class AdvancedExamplesTest {
   void outboxExample_main_commitsEachItemOnce(@TempDir Path directory) {
     try (DatagramSocket ports = NamedPorts.take(7440)) {
       assertThat(
-              CapturedOutput.ofMain(
-                  args ->
-                      assertThatNoException()
-                          .isThrownBy(
-                              () -> OutboxExample.main(new String[] {directory.toString()}))))
+              CapturedOutput.ofMain(args ->
+                  assertThatNoException()
+                      .isThrownBy(() -> OutboxExample.main(new String[] {directory.toString()}))))
           .containsExactly(
               "started: {a=4, b=4, c=4}",
               "restarted a: {a=4, b=4, c=4}",
@@ -53,11 +51,9 @@ class AdvancedExamplesTest {
   void clientExample_main_workersOutliveTheirMember(@TempDir Path directory) {
     try (DatagramSocket ports = NamedPorts.take(7450)) {
       assertThat(
-              CapturedOutput.ofMain(
-                  args ->
-                      assertThatNoException()
-                          .isThrownBy(
-                              () -> ClientExample.main(new String[] {directory.toString()}))))
+              CapturedOutput.ofMain(args ->
+                  assertThatNoException()
+                      .isThrownBy(() -> ClientExample.main(new String[] {directory.toString()}))))
           .containsExactly(
               "partitions: {w1=6, w2=6}",
               "registered: [w1, w2]",

@@ -53,18 +53,16 @@ class PlainServiceTest {
     eventually(() -> assertThat(get(6, "/livez")).contains("ok"));
     start(1, "first");
     start(2, "first");
-    eventually(
-        () -> {
-          assertThat(get(6, "/health")).contains("true");
-          assertThat(get(6, "/readyz")).contains("ok");
-          assertThat(get(7, "/metrics")).contains("replistore_certificate_remaining_seconds");
-          assertThat(get(3, "/console/")).contains("<html");
-          String root = login(1, "root", password);
-          post(1, "auth/user/add", root, "{'name':'alice','password':'hers'}");
-          login(1, "alice", "hers");
-          assertThat(post(1, "kv/put", root, "{'key':'aw==','value':'dmFsdWU='}"))
-              .contains("revision");
-        });
+    eventually(() -> {
+      assertThat(get(6, "/health")).contains("true");
+      assertThat(get(6, "/readyz")).contains("ok");
+      assertThat(get(7, "/metrics")).contains("replistore_certificate_remaining_seconds");
+      assertThat(get(3, "/console/")).contains("<html");
+      String root = login(1, "root", password);
+      post(1, "auth/user/add", root, "{'name':'alice','password':'hers'}");
+      login(1, "alice", "hers");
+      assertThat(post(1, "kv/put", root, "{'key':'aw==','value':'dmFsdWU='}")).contains("revision");
+    });
     List<String> earlier = names(backups);
 
     run("openssl x509");
@@ -74,16 +72,15 @@ class PlainServiceTest {
 
     assertThat(Files.mismatch(folder.resolve("0/members.pem"), folder.resolve("1/members.pem")))
         .isNotNegative();
-    eventually(
-        () -> {
-          assertHasDataAndUsers(password);
-          assertThat(post(0, "cluster/member/list", login(0, "root", password), "{}"))
-              .contains("node-a", "node-b", "node-c")
-              .doesNotContain("isLearner");
-          // One backup may have begun before the writes.
-          assertThat(names(backups).stream().filter(name -> !earlier.contains(name)))
-              .hasSizeGreaterThan(1);
-        });
+    eventually(() -> {
+      assertHasDataAndUsers(password);
+      assertThat(post(0, "cluster/member/list", login(0, "root", password), "{}"))
+          .contains("node-a", "node-b", "node-c")
+          .doesNotContain("isLearner");
+      // One backup may have begun before the writes.
+      assertThat(names(backups).stream().filter(name -> !earlier.contains(name)))
+          .hasSizeGreaterThan(1);
+    });
 
     stop();
     for (int member = 0; member < 3; member++) {
@@ -126,13 +123,10 @@ class PlainServiceTest {
               .replaceAll("(?s).*\"ID\":\\s*\"(\\d+)\",\\s*\"name\":\\s*\"node-d\".*", "$1");
     }
 
-    eventually(
-        () -> {
-          post(0, "cluster/member/remove", login(0, "root", password), "{'ID':'" + id + "'}");
-          assertThat(members(password))
-              .contains("node-a", "node-b", "node-c")
-              .doesNotContain("node-d");
-        });
+    eventually(() -> {
+      post(0, "cluster/member/remove", login(0, "root", password), "{'ID':'" + id + "'}");
+      assertThat(members(password)).contains("node-a", "node-b", "node-c").doesNotContain("node-d");
+    });
   }
 
   private String members(String password) throws IOException {
@@ -174,14 +168,13 @@ class PlainServiceTest {
     settings += "replistore.backup.every=2s\nreplistore.member=node-" + "abc".charAt(member);
     Path file = Files.writeString(home.resolve("orders.properties"), settings);
     Thread service =
-        new Thread(
-            () -> {
-              try {
-                PlainService.main(new String[] {file.toString()});
-              } catch (InterruptedException e) {
-                // The test has stopped the member.
-              }
-            });
+        new Thread(() -> {
+          try {
+            PlainService.main(new String[] {file.toString()});
+          } catch (InterruptedException e) {
+            // The test has stopped the member.
+          }
+        });
     services.put(member, service);
     service.start();
   }

@@ -38,13 +38,12 @@ public final class KeySpaceExample {
     accounts.putIfAbsent("bob", 0L);
 
     Stm stm = store.coordination().stm();
-    stm.run(
-        tx -> {
-          long alice = tx.get(accounts, "alice").orElseThrow();
-          long bob = tx.get(accounts, "bob").orElseThrow();
-          tx.put(accounts, "alice", alice - 30);
-          tx.put(accounts, "bob", bob + 30);
-        });
+    stm.run(tx -> {
+      long alice = tx.get(accounts, "alice").orElseThrow();
+      long bob = tx.get(accounts, "bob").orElseThrow();
+      tx.put(accounts, "alice", alice - 30);
+      tx.put(accounts, "bob", bob + 30);
+    });
     return accounts;
   }
 }

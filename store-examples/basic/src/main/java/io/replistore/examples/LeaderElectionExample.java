@@ -21,10 +21,8 @@ public final class LeaderElectionExample {
       store
           .coordination()
           .election("billing")
-          .observe(
-              leader ->
-                  System.out.println(
-                      "leader: " + leader.map(l -> l.value().utf8()).orElse("none")));
+          .observe(leader ->
+              System.out.println("leader: " + leader.map(l -> l.value().utf8()).orElse("none")));
       Node a = new Node("node-a", store);
       Node b = new Node("node-b", store);
       a.bill("/invoices/1");

@@ -143,14 +143,13 @@ class GuideTest {
   @Test
   void errors_repeatedPayment_isAppliedOnce() {
     List<String> output =
-        CapturedOutput.ofMain(
-            args -> {
-              try {
-                ErrorsGuide.main(args);
-              } catch (InterruptedException e) {
-                throw new AssertionError(e);
-              }
-            });
+        CapturedOutput.ofMain(args -> {
+          try {
+            ErrorsGuide.main(args);
+          } catch (InterruptedException e) {
+            throw new AssertionError(e);
+          }
+        });
 
     assertThat(output).containsExactly("true", "false");
   }

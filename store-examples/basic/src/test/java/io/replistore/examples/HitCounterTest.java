@@ -35,12 +35,11 @@ class HitCounterTest {
 
   private static CompletableFuture<Void> count(TestMember member, int times) {
     HitCounter counter = new HitCounter(member.store(), KEY);
-    return CompletableFuture.runAsync(
-        () -> {
-          for (int i = 0; i < times; i++) {
-            counter.increment();
-          }
-        });
+    return CompletableFuture.runAsync(() -> {
+      for (int i = 0; i < times; i++) {
+        counter.increment();
+      }
+    });
   }
 
   @Test

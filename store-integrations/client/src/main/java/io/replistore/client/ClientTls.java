@@ -48,27 +48,25 @@ public final class ClientTls {
    */
   public static ClientTls contexts(Supplier<SSLContext> contexts) {
     Objects.requireNonNull(contexts, "contexts");
-    return new ClientTls(
-        () -> {
-          try {
-            return contexts.get();
-          } catch (Throwable e) {
-            throw ApplicationFailures.unchecked(e);
-          }
-        });
+    return new ClientTls(() -> {
+      try {
+        return contexts.get();
+      } catch (Throwable e) {
+        throw ApplicationFailures.unchecked(e);
+      }
+    });
   }
 
   /** Trusts the JVM's default CAs. */
   static ClientTls ofJvm() {
-    return new ClientTls(
-        () -> {
-          try {
-            return SSLContext.getDefault();
-          } catch (NoSuchAlgorithmException e) {
-            throw new InvalidConfigException(
-                "tls", StoreException.describe(e), "has no default in this JVM");
-          }
-        });
+    return new ClientTls(() -> {
+      try {
+        return SSLContext.getDefault();
+      } catch (NoSuchAlgorithmException e) {
+        throw new InvalidConfigException(
+            "tls", StoreException.describe(e), "has no default in this JVM");
+      }
+    });
   }
 
   Supplier<SSLContext> supplier() {

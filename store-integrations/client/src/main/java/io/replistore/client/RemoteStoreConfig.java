@@ -112,11 +112,10 @@ public final class RemoteStoreConfig {
 
     private Builder apply(Settings read) {
       properties = read;
-      return read.translating(
-          () -> {
-            new ClientOptions(this::user, this::tls).apply(read);
-            return read.applyTo(Builder.class, this, limits);
-          });
+      return read.translating(() -> {
+        new ClientOptions(this::user, this::tls).apply(read);
+        return read.applyTo(Builder.class, this, limits);
+      });
     }
 
     /**

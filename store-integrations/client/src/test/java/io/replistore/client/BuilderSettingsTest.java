@@ -26,9 +26,8 @@ class BuilderSettingsTest {
   void errors_nameTheProperty() {
     assertThatThrownBy(() -> RemoteStoreConfig.builder().settings(Map.of()).build())
         .hasMessageStartingWith("replistore.client.endpoints must");
-    assertThatThrownBy(
-            () ->
-                RemoteStoreConfig.builder().settings(Map.of("replistore.tls.trusted-ca", "ca.pem")))
+    assertThatThrownBy(() ->
+            RemoteStoreConfig.builder().settings(Map.of("replistore.tls.trusted-ca", "ca.pem")))
         .hasMessageContaining("is a property of a member");
   }
 }

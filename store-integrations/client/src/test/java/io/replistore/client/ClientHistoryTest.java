@@ -99,10 +99,9 @@ class ClientHistoryTest {
     report.requireNoViolation();
     // As on a member, a compaction can destroy a response, but not the outcome.
     assertThat(recorder.history().operations())
-        .noneMatch(
-            operation ->
-                operation.outcome() instanceof Outcome.Unknown unknown
-                    && unknown.appliedAt().isEmpty());
+        .noneMatch(operation ->
+            operation.outcome() instanceof Outcome.Unknown unknown
+                && unknown.appliedAt().isEmpty());
     assertThat(report.checks(Check.K3)).isGreaterThan(500);
     assertThat(report.checks(Check.W1)).isGreaterThan(100);
   }

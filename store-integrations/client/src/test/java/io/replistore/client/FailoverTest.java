@@ -59,9 +59,8 @@ class FailoverTest {
     served
         .cluster()
         .members()
-        .forEach(
-            member ->
-                served.proxy(member).loseResponses(() -> responses.incrementAndGet() % 23 == 0));
+        .forEach(member ->
+            served.proxy(member).loseResponses(() -> responses.incrementAndGet() % 23 == 0));
 
     for (int i = 0; i < 30; i++) {
       LeaseId lease = client.leases().grant(Duration.ofMinutes(5)).id();
@@ -96,12 +95,11 @@ class FailoverTest {
     received.awaitRevisions(List.of(first, missed, putOnce(client, "/k/3")));
     await().during(ttl).until(lock::isHeld);
     await()
-        .untilAsserted(
-            () ->
-                assertThat(client.cluster().health().members())
-                    .filteredOn(member -> member.condition() == MemberHealth.Condition.UNREACHABLE)
-                    .singleElement()
-                    .matches(member -> member.member().id().name().equals(used.name())));
+        .untilAsserted(() ->
+            assertThat(client.cluster().health().members())
+                .filteredOn(member -> member.condition() == MemberHealth.Condition.UNREACHABLE)
+                .singleElement()
+                .matches(member -> member.member().id().name().equals(used.name())));
   }
 
   @Test
@@ -171,11 +169,10 @@ class FailoverTest {
     putOnce(client, "k");
     assertThat(served.memberOf(client)).isNotSameAs(used);
     await()
-        .until(
-            () ->
-                client
-                    .cluster()
-                    .leader()
-                    .equals(Optional.of(MemberId.of(served.cluster().leader().name()))));
+        .until(() ->
+            client
+                .cluster()
+                .leader()
+                .equals(Optional.of(MemberId.of(served.cluster().leader().name()))));
   }
 }

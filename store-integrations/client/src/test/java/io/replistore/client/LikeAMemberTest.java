@@ -71,10 +71,9 @@ class LikeAMemberTest {
 
   private void fill() {
     for (int size : List.of(10_000, 0)) {
-      assertThatThrownBy(
-              () ->
-                  IntStream.range(0, 100)
-                      .forEach(i -> member.kv().put(size + "/" + i, "v".repeat(size))))
+      assertThatThrownBy(() ->
+              IntStream.range(0, 100)
+                  .forEach(i -> member.kv().put(size + "/" + i, "v".repeat(size))))
           .isInstanceOf(NoSpaceException.class);
     }
   }

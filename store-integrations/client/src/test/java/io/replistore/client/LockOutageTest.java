@@ -76,10 +76,9 @@ class LockOutageTest {
             start(() -> recipes.lock("l").lock(untilTheOutage)),
             start(() -> recipes.semaphore("s", 2).acquire(untilTheOutage)));
     await()
-        .until(
-            () ->
-                client.kv().range(KeyRange.prefix("/coordination/")).count() >= 4
-                    || waiting.get(0).isDone());
+        .until(() ->
+            client.kv().range(KeyRange.prefix("/coordination/")).count() >= 4
+                || waiting.get(0).isDone());
     proxy.pause();
     List<Future<?>> late =
         List.of(

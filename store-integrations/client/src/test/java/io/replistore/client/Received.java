@@ -34,17 +34,15 @@ final class Received implements WatchListener {
 
   boolean hasProgress(Revision revision) {
     return signals.stream()
-        .anyMatch(
-            signal ->
-                signal instanceof WatchSignal.Progress progress
-                    && !progress.revision().isBefore(revision));
+        .anyMatch(signal ->
+            signal instanceof WatchSignal.Progress progress
+                && !progress.revision().isBefore(revision));
   }
 
   Optional<WatchSignal> end() {
     return signals.stream()
-        .filter(
-            signal ->
-                signal instanceof WatchSignal.Closed || signal instanceof WatchSignal.Compacted)
+        .filter(signal ->
+            signal instanceof WatchSignal.Closed || signal instanceof WatchSignal.Compacted)
         .findAny();
   }
 

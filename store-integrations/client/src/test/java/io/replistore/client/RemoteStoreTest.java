@@ -52,14 +52,13 @@ class RemoteStoreTest {
   }
 
   private <T extends AutoCloseable> T closing(T resource) {
-    closer.add(
-        () -> {
-          try {
-            resource.close();
-          } catch (Exception e) {
-            throw new AssertionError(e);
-          }
-        });
+    closer.add(() -> {
+      try {
+        resource.close();
+      } catch (Exception e) {
+        throw new AssertionError(e);
+      }
+    });
     return resource;
   }
 
@@ -120,10 +119,9 @@ class RemoteStoreTest {
         .isInstanceOf(StoreClosedException.class);
     assertThat(closing(server.client()).kv().range(KeyRange.all()).count()).isZero();
     await()
-        .until(
-            () ->
-                Thread.getAllStackTraces().keySet().stream()
-                    .noneMatch(thread -> thread.getName().startsWith("replistore-closing-")));
+        .until(() ->
+            Thread.getAllStackTraces().keySet().stream()
+                .noneMatch(thread -> thread.getName().startsWith("replistore-closing-")));
   }
 
   @Test
@@ -206,11 +204,8 @@ class RemoteStoreTest {
     assertThat(received.awaitEnd()).isInstanceOf(WatchSignal.Compacted.class);
     await().until(() -> !lock.isHeld());
     await()
-        .untilAsserted(
-            () ->
-                assertThat(view.snapshot())
-                    .extracting(KeyValue::keyUtf8)
-                    .containsExactly("/k/new"));
+        .untilAsserted(() ->
+            assertThat(view.snapshot()).extracting(KeyValue::keyUtf8).containsExactly("/k/new"));
   }
 
   @NeedsSockets
@@ -314,9 +309,8 @@ class RemoteStoreTest {
     proxy.pause();
 
     Thread caller =
-        new Thread(
-            () ->
-                client.watch().key("k", o -> o.from(client.status().revision().next()), received));
+        new Thread(() ->
+            client.watch().key("k", o -> o.from(client.status().revision().next()), received));
     caller.start();
 
     // A caller that waits for the server gives up after 2 s, and would then look the same.
@@ -360,10 +354,8 @@ class RemoteStoreTest {
                         StoreLimits.builder().quotaBytes(1 << 20).build(), Duration.ofMinutes(5)))
                 .client());
 
-    assertThatThrownBy(
-            () ->
-                IntStream.range(0, 100)
-                    .forEach(i -> client.kv().put("/k/" + i, "v".repeat(200_000))))
+    assertThatThrownBy(() ->
+            IntStream.range(0, 100).forEach(i -> client.kv().put("/k/" + i, "v".repeat(200_000))))
         .isInstanceOf(
             kind == Server.Kind.GATEWAY ? NoSpaceException.class : IndeterminateException.class);
   }

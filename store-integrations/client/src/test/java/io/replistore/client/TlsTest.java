@@ -84,12 +84,11 @@ class TlsTest {
     client.kv().put("k", "v");
 
     await()
-        .until(
-            () ->
-                client.cluster().health().members().stream()
-                        .filter(one -> one.condition() == MemberHealth.Condition.HEALTHY)
-                        .count()
-                    == 3);
+        .until(() ->
+            client.cluster().health().members().stream()
+                    .filter(one -> one.condition() == MemberHealth.Condition.HEALTHY)
+                    .count()
+                == 3);
     assertThat(client.monitoring().certificates())
         .singleElement()
         .matches(CertificateStatus::isAuthority);

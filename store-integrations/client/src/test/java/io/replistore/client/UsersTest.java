@@ -104,10 +104,8 @@ class UsersTest {
     users.grant("app", grant);
     config.change(edit -> edit.put("n", "8"));
     await()
-        .until(
-            () ->
-                admin.history(config.prefix()).stream()
-                    .anyMatch(one -> one.revision().equals(made)));
+        .until(() ->
+            admin.history(config.prefix()).stream().anyMatch(one -> one.revision().equals(made)));
     config.await(admin.revert(config.prefix(), made)).join();
     assertThat(config.value()).isEqualTo(7);
     assertThat(client.kv().range(KeyRange.prefix("/coordination/")).count()).isZero();
@@ -346,15 +344,14 @@ class UsersTest {
     key.update("again");
     await()
         .atMost(Duration.ofMinutes(1))
-        .untilAsserted(
-            () -> {
-              assertThat(client.cluster().localHealth().reason()).isEmpty();
-              assertThat(candidacy.leadership()).isPresent();
-              assertThat(participation.partitions()).hasSize(2);
-              assertThat(key.state()).isEqualTo(Registration.State.REGISTERED);
-              assertThat(view.get("/app/node").map(entry -> entry.valueUtf8())).contains("again");
-              assertThat(messages).containsExactly("m");
-            });
+        .untilAsserted(() -> {
+          assertThat(client.cluster().localHealth().reason()).isEmpty();
+          assertThat(candidacy.leadership()).isPresent();
+          assertThat(participation.partitions()).hasSize(2);
+          assertThat(key.state()).isEqualTo(Registration.State.REGISTERED);
+          assertThat(view.get("/app/node").map(entry -> entry.valueUtf8())).contains("again");
+          assertThat(messages).containsExactly("m");
+        });
   }
 
   @ParameterizedTest

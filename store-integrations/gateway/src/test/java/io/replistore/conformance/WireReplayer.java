@@ -311,11 +311,10 @@ final class WireReplayer {
   private ObjectNode sync() {
     ObjectNode response = JsonNodeFactory.instance.objectNode().put("rev", revision);
     ArrayNode records = JsonNodeFactory.instance.arrayNode();
-    watches.forEach(
-        (label, watch) -> {
-          watch.awaitCovered(revision);
-          watch.read(label).ifPresent(records::add);
-        });
+    watches.forEach((label, watch) -> {
+      watch.awaitCovered(revision);
+      watch.read(label).ifPresent(records::add);
+    });
     watches.values().removeIf(WireWatch::isOver);
     return records.isEmpty() ? response : response.set("watchers", records);
   }

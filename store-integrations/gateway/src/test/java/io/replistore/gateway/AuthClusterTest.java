@@ -114,9 +114,8 @@ class AuthClusterTest {
           await().until(() -> callsStarted(there) == before + calls.size());
           cluster.network().heal();
 
-          calls.forEach(
-              (name, call) ->
-                  assertThatThrownBy(call::get, name).hasMessageContaining(change.rejection()));
+          calls.forEach((name, call) ->
+              assertThatThrownBy(call::get, name).hasMessageContaining(change.rejection()));
           assertThat(store.kv().get("a").header().revision()).isEqualTo(changed);
         }
         here.shutdownNow();

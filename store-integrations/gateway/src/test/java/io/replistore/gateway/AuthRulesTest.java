@@ -92,14 +92,10 @@ class AuthRulesTest {
       RequestOp nested =
           RequestOp.newBuilder().setRequestTxn(TxnRequest.newBuilder().addFailure(other)).build();
       assertDenied(() -> user.kv().txn(fine.toBuilder().addFailure(nested).build()));
-      assertDenied(
-          () ->
-              user.kv()
-                  .put(PutRequest.newBuilder().setKey(Served.bytes("w")).setPrevKv(true).build()));
-      assertDenied(
-          () ->
-              user.kv()
-                  .deleteRange(DeleteRangeRequest.newBuilder().setKey(Served.bytes("r")).build()));
+      assertDenied(() ->
+          user.kv().put(PutRequest.newBuilder().setKey(Served.bytes("w")).setPrevKv(true).build()));
+      assertDenied(() ->
+          user.kv().deleteRange(DeleteRangeRequest.newBuilder().setKey(Served.bytes("r")).build()));
     }
   }
 
@@ -116,14 +112,13 @@ class AuthRulesTest {
               .build();
       assertThat(user.kv().range(own).getCount()).isZero();
       assertDenied(() -> user.kv().range(own.toBuilder().setKey(Served.bytes("n")).build()));
-      assertDenied(
-          () ->
-              user.kv()
-                  .deleteRange(
-                      DeleteRangeRequest.newBuilder()
-                          .setKey(Served.bytes("n"))
-                          .setRangeEnd(Served.bytes("m"))
-                          .build()));
+      assertDenied(() ->
+          user.kv()
+              .deleteRange(
+                  DeleteRangeRequest.newBuilder()
+                      .setKey(Served.bytes("n"))
+                      .setRangeEnd(Served.bytes("m"))
+                      .build()));
     }
   }
 
@@ -193,10 +188,9 @@ class AuthRulesTest {
           .memberList(MemberListRequest.getDefaultInstance());
       assertDenied(() -> maintenance.defragment(DefragmentRequest.getDefaultInstance()));
       assertDenied(() -> maintenance.snapshot(SnapshotRequest.getDefaultInstance()).next());
-      assertDenied(
-          () ->
-              ClusterGrpc.newBlockingStub(user.channel())
-                  .memberRemove(MemberRemoveRequest.getDefaultInstance()));
+      assertDenied(() ->
+          ClusterGrpc.newBlockingStub(user.channel())
+              .memberRemove(MemberRemoveRequest.getDefaultInstance()));
       CompactionRequest compaction = CompactionRequest.newBuilder().setRevision(1).build();
       assertDenied(() -> user.kv().compact(compaction));
       root.kv().compact(compaction);

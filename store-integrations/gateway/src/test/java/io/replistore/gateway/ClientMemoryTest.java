@@ -78,11 +78,10 @@ class ClientMemoryTest {
     String json = "{\"key\":\"aw==\",\"value\":\"" + "A".repeat(2_000_000) + "\"}";
     await()
         .ignoreExceptions()
-        .untilAsserted(
-            () -> {
-              served.put("k", value);
-              assertThat(served.post("/v3/kv/put", json).statusCode()).isEqualTo(200);
-            });
+        .untilAsserted(() -> {
+          served.put("k", value);
+          assertThat(served.post("/v3/kv/put", json).statusCode()).isEqualTo(200);
+        });
   }
 
   @ParameterizedTest

@@ -178,27 +178,25 @@ final class FullBudgetsProcess {
   private void writeLargeValues(ReplicatedStore member) {
     for (int i = 0; i < LARGE_KEYS; i++) {
       Bytes key = Bytes.utf8("l" + i);
-      repeat(
-          () -> {
-            member.kv().put(key, LARGE);
-            writes.incrementAndGet();
-          });
+      repeat(() -> {
+        member.kv().put(key, LARGE);
+        writes.incrementAndGet();
+      });
     }
   }
 
   /** Evidence: a rejection. The writes are too small to count as pending. */
   private void writeBursts(ReplicatedStore member) {
     Bytes value = Bytes.of(new byte[ByteBudget.SMALL_BYTES - 1_000]);
-    repeat(
-        () -> {
-          if (!full.contains(Row.UNAPPLIED_LOG) && member.status().isLeader()) {
-            List<CompletableFuture<?>> puts = new ArrayList<>();
-            while (puts.size() < BUDGET.bytes(Row.UNAPPLIED_LOG) * 3 / 2 / value.length()) {
-              puts.add(member.async().kv().put(Bytes.utf8("burst"), value, o -> o));
-            }
-            puts.forEach(put -> attempt(put::join));
-          }
-        });
+    repeat(() -> {
+      if (!full.contains(Row.UNAPPLIED_LOG) && member.status().isLeader()) {
+        List<CompletableFuture<?>> puts = new ArrayList<>();
+        while (puts.size() < BUDGET.bytes(Row.UNAPPLIED_LOG) * 3 / 2 / value.length()) {
+          puts.add(member.async().kv().put(Bytes.utf8("burst"), value, o -> o));
+        }
+        puts.forEach(put -> attempt(put::join));
+      }
+    });
   }
 
   /** Evidence: the writes of the other loads fill the leader's window. */
@@ -269,23 +267,21 @@ final class FullBudgetsProcess {
       attempt(() -> post("/v3/watch", watch, watch.length()));
     }
     String body = "{\"key\":\"AA==\"}" + " ".repeat(60_000);
-    repeat(
-        () -> {
-          if (full.contains(Row.GATEWAY)) {
-            return;
-          }
-          for (long held = 0; held < BUDGET.bytes(Row.GATEWAY) / 8; held += body.length()) {
-            post("/v3/kv/range", body, body.length() + 1); // the part for requests
-          }
-          // Only a complete request gets its rejection. Left open, probes use up connectionsMax.
-          try (Socket probe = post("/v3/kv/range", body, body.length())) {
-            probe.setSoTimeout(5_000);
-            byte[] response = new byte[4_096];
-            int length = Math.max(0, probe.getInputStream().read(response));
-            note(
-                Row.GATEWAY, new String(response, 0, length, US_ASCII).contains("pendingBytesMax"));
-          }
-        });
+    repeat(() -> {
+      if (full.contains(Row.GATEWAY)) {
+        return;
+      }
+      for (long held = 0; held < BUDGET.bytes(Row.GATEWAY) / 8; held += body.length()) {
+        post("/v3/kv/range", body, body.length() + 1); // the part for requests
+      }
+      // Only a complete request gets its rejection. Left open, probes use up connectionsMax.
+      try (Socket probe = post("/v3/kv/range", body, body.length())) {
+        probe.setSoTimeout(5_000);
+        byte[] response = new byte[4_096];
+        int length = Math.max(0, probe.getInputStream().read(response));
+        note(Row.GATEWAY, new String(response, 0, length, US_ASCII).contains("pendingBytesMax"));
+      }
+    });
   }
 
   private Socket post(String path, String body, int length) throws IOException {
@@ -308,13 +304,12 @@ final class FullBudgetsProcess {
 
   private void repeat(int pauseMillis, Request request) {
     Thread thread =
-        new Thread(
-            () -> {
-              while (over.getCount() > 0) {
-                attempt(request);
-                attempt(() -> isOverWithin(pauseMillis));
-              }
-            });
+        new Thread(() -> {
+          while (over.getCount() > 0) {
+            attempt(request);
+            attempt(() -> isOverWithin(pauseMillis));
+          }
+        });
     thread.setDaemon(true);
     thread.start();
     threads.add(thread);

@@ -70,16 +70,13 @@ class GreedyClientTest {
       }
       await()
           .atMost(Duration.ofMinutes(3))
-          .until(
-              () ->
-                  greedy.stream()
-                      .allMatch(one -> one.end().isDone() || !one.responses().isEmpty()));
+          .until(() ->
+              greedy.stream().allMatch(one -> one.end().isDone() || !one.responses().isEmpty()));
       assertThat(greedy.stream().filter(one -> one.end().isCompletedExceptionally()))
           .hasSize(STREAMS / 2)
-          .allSatisfy(
-              one ->
-                  assertThatThrownBy(() -> one.end().join())
-                      .hasMessageContaining("etcdserver: too many requests"));
+          .allSatisfy(one ->
+              assertThatThrownBy(() -> one.end().join())
+                  .hasMessageContaining("etcdserver: too many requests"));
 
       ManagedChannel other = Served.channel(served.gateway());
       try {
@@ -200,12 +197,11 @@ class GreedyClientTest {
       ManagedChannel lazy = Served.channel(served.gateway());
       var client = KVGrpc.newBlockingStub(served.channel()).withMaxInboundMessageSize(64 << 20);
       await()
-          .until(
-              () -> {
-                // Sent again each time, because it is rejected if the other request arrives first.
-                KVGrpc.newStub(lazy).range(all, new Received<RangeRequest, RangeResponse>(0));
-                return isRejected(() -> client.range(all));
-              });
+          .until(() -> {
+            // Sent again each time, because it is rejected if the other request arrives first.
+            KVGrpc.newStub(lazy).range(all, new Received<RangeRequest, RangeResponse>(0));
+            return isRejected(() -> client.range(all));
+          });
 
       // In key order, the range is sent in parts instead.
       assertThat(client.range(all.toBuilder().clearSortOrder().build()).getKvsCount()).isEqualTo(5);

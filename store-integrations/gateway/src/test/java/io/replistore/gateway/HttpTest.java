@@ -367,11 +367,10 @@ class HttpTest {
 
       assertThat(
               List.of(named(served, range, rebound, key), named(served, "GET /console/", "", "")))
-          .allSatisfy(
-              response ->
-                  assertThat(response)
-                      .startsWith("HTTP/1.1 403 ")
-                      .contains("'shop-etcd'", "--host-whitelist"));
+          .allSatisfy(response ->
+              assertThat(response)
+                  .startsWith("HTTP/1.1 403 ")
+                  .contains("'shop-etcd'", "--host-whitelist"));
       assertThat(named(served, range, "Origin: null\r\n", key)).startsWith("HTTP/1.1 403 ");
       assertThat(named(served, "GET /v3/kv/range", "", key)).startsWith("HTTP/1.1 501 ");
     }

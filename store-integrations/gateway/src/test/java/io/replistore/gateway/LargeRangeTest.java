@@ -112,10 +112,9 @@ class LargeRangeTest {
                 "UNIMPLEMENTED: RangeStream does not support custom sort orders",
             ALL.toBuilder().setMinModRevision(1),
                 "UNIMPLEMENTED: RangeStream does not support revision filters")
-        .forEach(
-            (request, text) ->
-                assertThatThrownBy(() -> streamed(channel, request.build()))
-                    .hasMessageContaining(text));
+        .forEach((request, text) ->
+            assertThatThrownBy(() -> streamed(channel, request.build()))
+                .hasMessageContaining(text));
   }
 
   @Test

@@ -106,10 +106,9 @@ class LeaderTest {
       ServingStatus wanted, Served served, Received<?, HealthCheckResponse> stream) {
     await().until(() -> check(served) == wanted);
     await()
-        .untilAsserted(
-            () ->
-                assertThat(stream.responses().stream().map(HealthCheckResponse::getStatus))
-                    .endsWith(wanted));
+        .untilAsserted(() ->
+            assertThat(stream.responses().stream().map(HealthCheckResponse::getStatus))
+                .endsWith(wanted));
   }
 
   @Test

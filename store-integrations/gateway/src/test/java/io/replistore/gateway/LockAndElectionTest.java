@@ -124,19 +124,17 @@ class LockAndElectionTest {
   void election_changesAreCompactedBeforeTheyAreSeen_observerChecksAgain() {
     AtomicBoolean isFirst = new AtomicBoolean(true);
     try (Served served =
-        Served.open(
-            options ->
-                options.viewFor(
-                    (store, shown) ->
-                        TestWatches.in(
-                            store,
-                            (range, chosen, listener) -> {
-                              if (isFirst.getAndSet(false)) {
-                                listener.onSignal(new Compacted(Revision.of(1), Revision.of(2)));
-                                return ended(store);
-                              }
-                              return store.watch().watch(range, chosen, listener);
-                            })))) {
+        Served.open(options ->
+            options.viewFor((store, shown) ->
+                TestWatches.in(
+                    store,
+                    (range, chosen, listener) -> {
+                      if (isFirst.getAndSet(false)) {
+                        listener.onSignal(new Compacted(Revision.of(1), Revision.of(2)));
+                        return ended(store);
+                      }
+                      return store.watch().watch(range, chosen, listener);
+                    })))) {
       served.store().kv().put("e/1", "a");
       Received<LeaderRequest, LeaderResponse> seen = new Received<>(10);
       ElectionGrpc.newStub(served.channel())

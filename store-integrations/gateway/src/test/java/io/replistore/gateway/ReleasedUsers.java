@@ -83,10 +83,9 @@ final class ReleasedUsers {
     MemberListRequest list = MemberListRequest.newBuilder().setLinearizable(true).build();
     await()
         .atMost(Duration.ofMinutes(1))
-        .until(
-            () ->
-                members.memberList(list).getMembersList().stream()
-                    .noneMatch(member -> member.getName().isEmpty()));
+        .until(() ->
+            members.memberList(list).getMembersList().stream()
+                .noneMatch(member -> member.getName().isEmpty()));
     return id;
   }
 

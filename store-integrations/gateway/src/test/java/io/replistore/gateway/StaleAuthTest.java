@@ -197,18 +197,17 @@ class StaleAuthTest {
     }
     fill(store);
     requests()
-        .forEach(
-            (name, request) -> {
-              root.permit(READWRITE, "a", "b");
-              Login client = Login.of(there, "u", "p");
-              gateways.freeze();
-              revoke("a", "b");
-              Revision before = store.status().revision();
+        .forEach((name, request) -> {
+          root.permit(READWRITE, "a", "b");
+          Login client = Login.of(there, "u", "p");
+          gateways.freeze();
+          revoke("a", "b");
+          Revision before = store.status().revision();
 
-              assertThatThrownBy(() -> request.accept(client), name)
-                  .hasMessageContaining("permission denied");
-              assertThat(store.status().revision()).as(name).isEqualTo(before);
-            });
+          assertThatThrownBy(() -> request.accept(client), name)
+              .hasMessageContaining("permission denied");
+          assertThat(store.status().revision()).as(name).isEqualTo(before);
+        });
   }
 
   private void revoke(String key, String end) {
@@ -307,11 +306,10 @@ class StaleAuthTest {
     writes.put(
         "grant", c -> c.leases().leaseGrant(LeaseGrantRequest.newBuilder().setTTL(9).build()));
     AtomicReference<Revision> changed = new AtomicReference<>();
-    gateways.beforeNextWrite(
-        () -> {
-          AuthChange.USER_DELETED.apply(root);
-          changed.set(store.status().revision());
-        });
+    gateways.beforeNextWrite(() -> {
+      AuthChange.USER_DELETED.apply(root);
+      changed.set(store.status().revision());
+    });
 
     assertThatThrownBy(() -> writes.get(request).accept(client))
         .hasMessageContaining("invalid auth token");
@@ -324,11 +322,10 @@ class StaleAuthTest {
     root.grant("u", "root");
     Login admin = Login.of(there, "u", "p");
     admin.addUser("v", "p");
-    gateways.beforeNextWrite(
-        () ->
-            root.auth()
-                .userRevokeRole(
-                    AuthUserRevokeRoleRequest.newBuilder().setName("u").setRole("root").build()));
+    gateways.beforeNextWrite(() ->
+        root.auth()
+            .userRevokeRole(
+                AuthUserRevokeRoleRequest.newBuilder().setName("u").setRole("root").build()));
 
     assertDenied(() -> admin.auth().authDisable(AuthDisableRequest.getDefaultInstance()));
     assertDenied(() -> admin.put("a"));

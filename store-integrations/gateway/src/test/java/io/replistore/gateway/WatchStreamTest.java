@@ -95,10 +95,9 @@ class WatchStreamTest {
       }
       await().until(() -> revisions(client).size() == count / 100);
       assertThat(client.responses().stream().skip(count))
-          .allSatisfy(
-              response ->
-                  assertThat(response.getEvents(0).getKv().getKey().toStringUtf8())
-                      .isEqualTo("k" + response.getWatchId()));
+          .allSatisfy(response ->
+              assertThat(response.getEvents(0).getKv().getKey().toStringUtf8())
+                  .isEqualTo("k" + response.getWatchId()));
     }
   }
 
@@ -159,11 +158,8 @@ class WatchStreamTest {
           WatchRequest.newBuilder()
               .setProgressRequest(WatchProgressRequest.getDefaultInstance())
               .build());
-      client.await(
-          response ->
-              !response.getCreated()
-                  && response.getWatchId() == 1
-                  && response.getEventsCount() == 0);
+      client.await(response ->
+          !response.getCreated() && response.getWatchId() == 1 && response.getEventsCount() == 0);
 
       assertThat(client.responses()).hasSize(4);
       assertThat(client.responses().get(3).getHeader().getRevision()).isEqualTo(2);

@@ -100,11 +100,10 @@ public final class ReplistoreExtension
 
   private StoreOfTest newStore(String owner, ExtensionContext context) {
     return StoreOfTest.ofBeans(owner, context)
-        .orElseGet(
-            () ->
-                Requests.hasTestStore(context)
-                    ? StoreOfTest.createWithFaults(owner, options.store)
-                    : StoreOfTest.create(owner, options.store, Requests.hasClock(context)));
+        .orElseGet(() ->
+            Requests.hasTestStore(context)
+                ? StoreOfTest.createWithFaults(owner, options.store)
+                : StoreOfTest.create(owner, options.store, Requests.hasClock(context)));
   }
 
   private GatewayOfTest gatewayOf(ExtensionContext context) {

@@ -54,15 +54,14 @@ final class StoreOfTest implements TestObject {
     Optional<TestStore> test = SpringContext.bean(context, TestStore.class);
     return SpringContext.bean(context, ReplicatedStore.class)
         .or(() -> test.map(TestStore::store))
-        .map(
-            store -> {
-              Optional<TestStore> source = test.filter(bean -> isSourceOf(bean, store));
-              Optional<ManualTicker> clock =
-                  source
-                      .map(TestStore::clock)
-                      .or(() -> SpringContext.bean(context, ManualTicker.class));
-              return new StoreOfTest(owner, store, clock.orElse(null), source.orElse(null), true);
-            });
+        .map(store -> {
+          Optional<TestStore> source = test.filter(bean -> isSourceOf(bean, store));
+          Optional<ManualTicker> clock =
+              source
+                  .map(TestStore::clock)
+                  .or(() -> SpringContext.bean(context, ManualTicker.class));
+          return new StoreOfTest(owner, store, clock.orElse(null), source.orElse(null), true);
+        });
   }
 
   /**

@@ -98,13 +98,12 @@ final class QueueMeters {
     Map<Id, Values> values = new HashMap<>();
     for (QueueKind kind : QueueKind.values()) {
       Pages.<QueueStatus>stream(page -> admin.get().queues(kind, page))
-          .forEach(
-              queue -> {
-                named.add(queue);
-                if (named.size() > QUEUES_MAX) {
-                  values.merge(OTHER, Values.of(named.remove()), Values::plus);
-                }
-              });
+          .forEach(queue -> {
+            named.add(queue);
+            if (named.size() > QUEUES_MAX) {
+              values.merge(OTHER, Values.of(named.remove()), Values::plus);
+            }
+          });
     }
     values.putIfAbsent(OTHER, Values.ZERO);
     named.forEach(queue -> values.put(Id.of(queue), Values.of(queue)));

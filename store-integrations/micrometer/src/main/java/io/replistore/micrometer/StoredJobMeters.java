@@ -32,11 +32,10 @@ final class StoredJobMeters {
     static Values of(JobSummary job, Instant now) {
       long late = Math.max(0, now.getEpochSecond() - job.nextRun().orElse(now).getEpochSecond());
       return JobFailures.toAlert(job, now)
-          .map(
-              run ->
-                  run.outcome() == JobSummary.Outcome.MISSED
-                      ? new Values(late, 1, 0)
-                      : new Values(late, 0, 1))
+          .map(run ->
+              run.outcome() == JobSummary.Outcome.MISSED
+                  ? new Values(late, 1, 0)
+                  : new Values(late, 0, 1))
           .orElse(new Values(late, 0, 0));
     }
 
@@ -85,14 +84,13 @@ final class StoredJobMeters {
     Instant now = Instant.now();
     Map<String, Values> values = new HashMap<>(Map.of(OTHER, Values.ZERO));
     Pages.<JobSummary>stream(page -> admin.get().jobs(page))
-        .forEach(
-            job -> {
-              if (values.size() <= JOBS_MAX || values.containsKey(job.name())) {
-                values.merge(job.name(), Values.of(job, now), Values::current);
-              } else {
-                values.merge(OTHER, Values.of(job, now), Values::worst);
-              }
-            });
+        .forEach(job -> {
+          if (values.size() <= JOBS_MAX || values.containsKey(job.name())) {
+            values.merge(job.name(), Values.of(job, now), Values::current);
+          } else {
+            values.merge(OTHER, Values.of(job, now), Values::worst);
+          }
+        });
     registered.stream().filter(name -> !values.containsKey(name)).forEach(this::remove);
     values.keySet().stream().filter(name -> !registered.contains(name)).forEach(this::register);
     registered = values.keySet();

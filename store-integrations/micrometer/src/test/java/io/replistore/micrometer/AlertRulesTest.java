@@ -45,11 +45,10 @@ class AlertRulesTest {
   void everyRule_hasSeveritySummaryAndRunbook() throws IOException {
     assertThat(eachRule())
         .isNotEmpty()
-        .allSatisfy(
-            rule ->
-                assertThat(rule)
-                    .containsPattern("severity: (critical|warning)")
-                    .contains("summary: ", "runbook: docs/operations/on-call.md"));
+        .allSatisfy(rule ->
+            assertThat(rule)
+                .containsPattern("severity: (critical|warning)")
+                .contains("summary: ", "runbook: docs/operations/on-call.md"));
   }
 
   @Test

@@ -25,13 +25,12 @@ class DashboardTest {
   void everyQuery_keepsClustersApart() throws IOException {
     assertThat(targets())
         .hasSizeGreaterThan(30)
-        .allSatisfy(
-            target -> {
-              assertThat(target.get("expr").asText())
-                  .doesNotContainPattern("replistore_\\w++(?!\\{cluster=~\"\\$cluster\")")
-                  .doesNotContainPattern("\\b(sum|min|max|count)\\b(?! by \\(cluster)");
-              assertThat(target.get("legendFormat").asText()).startsWith("{{cluster}}");
-            });
+        .allSatisfy(target -> {
+          assertThat(target.get("expr").asText())
+              .doesNotContainPattern("replistore_\\w++(?!\\{cluster=~\"\\$cluster\")")
+              .doesNotContainPattern("\\b(sum|min|max|count)\\b(?! by \\(cluster)");
+          assertThat(target.get("legendFormat").asText()).startsWith("{{cluster}}");
+        });
   }
 
   /** Without this value, Grafana would list the known clusters, and so omit untagged meters. */

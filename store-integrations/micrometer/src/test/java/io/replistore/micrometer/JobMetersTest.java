@@ -64,15 +64,14 @@ class JobMetersTest {
     Meter age = registry.get("replistore.job.success.age").tag("name", "eu_settle").meter();
     assertThat(age.measure().iterator().next().getValue()).isBetween(0.0, 3_600.0);
     await()
-        .until(
-            () -> {
-              registry
-                  .get("replistore.job.overdue")
-                  .meters()
-                  .forEach(m -> m.measure().forEach(Measurement::getValue));
-              return registry.find("replistore.job.overdue").tags(age.getId().getTags()).meter()
-                  != null;
-            });
+        .until(() -> {
+          registry
+              .get("replistore.job.overdue")
+              .meters()
+              .forEach(m -> m.measure().forEach(Measurement::getValue));
+          return registry.find("replistore.job.overdue").tags(age.getId().getTags()).meter()
+              != null;
+        });
   }
 
   @Test

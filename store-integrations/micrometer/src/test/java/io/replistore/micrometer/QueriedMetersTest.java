@@ -79,11 +79,10 @@ class QueriedMetersTest {
       assertThatThrownBy(() -> leader.coordination().lock("a").lock(Duration.ofMillis(500)))
           .isInstanceOf(AcquireTimeoutException.class);
       await()
-          .untilAsserted(
-              () ->
-                  assertThat(registry.scrape())
-                      .contains(
-                          "step=\"sync\"", "replistore_raft_follower_lag", "outcome=\"timeout\""));
+          .untilAsserted(() ->
+              assertThat(registry.scrape())
+                  .contains(
+                      "step=\"sync\"", "replistore_raft_follower_lag", "outcome=\"timeout\""));
       return registry.scrape();
     }
   }

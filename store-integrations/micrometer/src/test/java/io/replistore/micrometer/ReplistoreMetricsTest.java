@@ -79,10 +79,9 @@ class ReplistoreMetricsTest {
       await().until(() -> gauge("replistore.backup.age") >= 0);
       assertThat(gauge("replistore.backup.age")).isLessThan(Duration.ofDays(1).toSeconds());
       await()
-          .until(
-              () ->
-                  registry.get("replistore.backups").tag("result", "made").functionCounter().count()
-                      == 1);
+          .until(() ->
+              registry.get("replistore.backups").tag("result", "made").functionCounter().count()
+                  == 1);
     }
   }
 
@@ -180,12 +179,11 @@ class ReplistoreMetricsTest {
     }
 
     await()
-        .untilAsserted(
-            () ->
-                assertThat(registry.getMeters())
-                    .filteredOn(Gauge.class::isInstance)
-                    .isNotEmpty()
-                    .allSatisfy(meter -> assertThat(((Gauge) meter).value()).isNaN()));
+        .untilAsserted(() ->
+            assertThat(registry.getMeters())
+                .filteredOn(Gauge.class::isInstance)
+                .isNotEmpty()
+                .allSatisfy(meter -> assertThat(((Gauge) meter).value()).isNaN()));
     assertThat(puts()).isEqualTo(1);
   }
 
@@ -207,11 +205,10 @@ class ReplistoreMetricsTest {
       await().until(() -> reported.getCount() == 0);
       WeakReference<Object> garbage = new WeakReference<>(new Object());
       await()
-          .until(
-              () -> {
-                System.gc();
-                return garbage.get() == null;
-              });
+          .until(() -> {
+            System.gc();
+            return garbage.get() == null;
+          });
 
       assertThat(gauge("replistore.revision")).isEqualTo(1);
       assertThat(registry.get("replistore.raft.entries.applied").functionCounter().count())

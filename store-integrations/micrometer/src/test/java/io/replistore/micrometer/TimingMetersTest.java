@@ -59,18 +59,17 @@ class TimingMetersTest {
     assertThatThrownBy(() -> semaphore.tryAcquire(4)).isInstanceOf(InvalidArgumentException.class);
 
     await()
-        .untilAsserted(
-            () ->
-                assertThat(timers())
-                    .containsExactlyInAnyOrder(
-                        "lock success 2",
-                        "lock busy 2",
-                        "lock timeout 2",
-                        "lock cancelled 1",
-                        "read_lock success 1",
-                        "write_lock success 1",
-                        "semaphore success 3",
-                        "semaphore busy 1"));
+        .untilAsserted(() ->
+            assertThat(timers())
+                .containsExactlyInAnyOrder(
+                    "lock success 2",
+                    "lock busy 2",
+                    "lock timeout 2",
+                    "lock cancelled 1",
+                    "read_lock success 1",
+                    "write_lock success 1",
+                    "semaphore success 3",
+                    "semaphore busy 1"));
   }
 
   private List<String> timers() {

@@ -266,16 +266,15 @@ public final class ReplistoreLockProvider implements ExtensibleLockProvider, Aut
 
     @Override
     protected void doUnlock() {
-      release(
-          () -> {
-            long millis = restMillis();
-            if (millis > 0) {
-              Duration rest = Duration.ofMillis(millis);
-              Instant until = lockConfiguration.getLockAtLeastUntil();
-              var unused = move(LockValue.finished(self, until, rest), rest);
-            }
-            revokeAll();
-          });
+      release(() -> {
+        long millis = restMillis();
+        if (millis > 0) {
+          Duration rest = Duration.ofMillis(millis);
+          Instant until = lockConfiguration.getLockAtLeastUntil();
+          var unused = move(LockValue.finished(self, until, rest), rest);
+        }
+        revokeAll();
+      });
     }
 
     /**
@@ -318,11 +317,10 @@ public final class ReplistoreLockProvider implements ExtensibleLockProvider, Aut
       CompletableFuture<?> unused =
           retries
               .now(name, requests)
-              .thenRun(
-                  () -> {
-                    held.remove(this);
-                    released.complete(null);
-                  });
+              .thenRun(() -> {
+                held.remove(this);
+                released.complete(null);
+              });
     }
 
     @Override

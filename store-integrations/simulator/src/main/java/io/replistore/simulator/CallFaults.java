@@ -80,18 +80,17 @@ final class CallFaults implements ApiBoundary.Interceptor {
     }
     LateFuture result = new LateFuture();
     var unusedForward =
-        future.whenComplete(
-            (value, failure) -> {
-              Throwable thrown = failure != null ? failure : inject(call).orElse(null);
-              if (thrown != null) {
-                result.completeExceptionally(thrown);
-              } else if (isHold(value) && result.isAbandoned()) {
-                result.cancel(false);
-                release(value);
-              } else if (!result.complete(value)) {
-                release(value);
-              }
-            });
+        future.whenComplete((value, failure) -> {
+          Throwable thrown = failure != null ? failure : inject(call).orElse(null);
+          if (thrown != null) {
+            result.completeExceptionally(thrown);
+          } else if (isHold(value) && result.isAbandoned()) {
+            result.cancel(false);
+            release(value);
+          } else if (!result.complete(value)) {
+            release(value);
+          }
+        });
     // Cancelling an acquisition, or letting it time out, withdraws it.
     var unusedBackward = result.whenComplete((value, failure) -> future.cancel(false));
     return result;

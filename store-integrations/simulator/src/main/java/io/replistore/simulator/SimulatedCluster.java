@@ -134,13 +134,8 @@ public final class SimulatedCluster {
 
   Optional<SimulatedMember> findLeader() {
     return members().stream()
-        .flatMap(
-            one ->
-                one
-                    .status()
-                    .filter(StoreStatus::isLeader)
-                    .map(s -> Map.entry(one, s.term()))
-                    .stream())
+        .flatMap(one ->
+            one.status().filter(StoreStatus::isLeader).map(s -> Map.entry(one, s.term())).stream())
         .max(Map.Entry.comparingByValue(Comparator.naturalOrder()))
         .map(Map.Entry::getKey);
   }

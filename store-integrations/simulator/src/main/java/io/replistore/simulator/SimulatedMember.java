@@ -74,13 +74,12 @@ public final class SimulatedMember extends SimulatedProcess {
     var unused =
         opened
             .cluster()
-            .addListener(
-                (leader, term) -> {
-                  if (leader.equals(Optional.of(MemberId.of(name())))) {
-                    simulation.note(name() + " is the Raft leader in term " + term.value());
-                    onElected.run();
-                  }
-                });
+            .addListener((leader, term) -> {
+              if (leader.equals(Optional.of(MemberId.of(name())))) {
+                simulation.note(name() + " is the Raft leader in term " + term.value());
+                onElected.run();
+              }
+            });
     store = opened;
   }
 
@@ -137,11 +136,10 @@ public final class SimulatedMember extends SimulatedProcess {
       isStopping = true;
       simulation.note(name() + " closes its " + (launched == null ? "store" : "application"));
       var unused =
-          call(
-              () -> {
-                closing.close();
-                return closing;
-              });
+          call(() -> {
+            closing.close();
+            return closing;
+          });
       end("has stopped", false);
     } catch (ProcessDownException e) {
       // It is down, which is the goal.

@@ -58,12 +58,11 @@ final class SyncTrap {
     CodeHooks.beginQuiet();
     try {
       return StackWalker.getInstance()
-          .walk(
-              frames ->
-                  frames
-                      .limit(FRAMES)
-                      .mapToInt(frame -> frame.getClassName().hashCode() + frame.getByteCodeIndex())
-                      .reduce(0, (hash, frame) -> 31 * hash + frame));
+          .walk(frames ->
+              frames
+                  .limit(FRAMES)
+                  .mapToInt(frame -> frame.getClassName().hashCode() + frame.getByteCodeIndex())
+                  .reduce(0, (hash, frame) -> 31 * hash + frame));
     } finally {
       CodeHooks.endQuiet();
     }

@@ -32,15 +32,13 @@ class AutopilotClusterTest {
   }
 
   private static TestCluster open(int size, int voters, Duration gracePeriod) {
-    return TestCluster.open(
-        o ->
-            o.size(size)
-                .awaitTimeout(LONG)
-                .config(
-                    c ->
-                        c.voters(voters)
-                            .autopilotGracePeriod(gracePeriod)
-                            .electionTimeout(Duration.ofMillis(300))));
+    return TestCluster.open(o ->
+        o.size(size)
+            .awaitTimeout(LONG)
+            .config(c ->
+                c.voters(voters)
+                    .autopilotGracePeriod(gracePeriod)
+                    .electionTimeout(Duration.ofMillis(300))));
   }
 
   private static AutopilotStatus autopilotStatus(TestCluster cluster) {
@@ -88,11 +86,10 @@ class AutopilotClusterTest {
   private static void awaitMembers(TestCluster cluster, String... names) {
     await()
         .atMost(LONG)
-        .untilAsserted(
-            () ->
-                assertThat(autopilotStatus(cluster).members())
-                    .extracting(member -> member.id().name())
-                    .containsExactlyInAnyOrder(names));
+        .untilAsserted(() ->
+            assertThat(autopilotStatus(cluster).members())
+                .extracting(member -> member.id().name())
+                .containsExactlyInAnyOrder(names));
   }
 
   @Test

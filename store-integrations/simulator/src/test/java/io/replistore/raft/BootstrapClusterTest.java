@@ -62,12 +62,11 @@ class BootstrapClusterTest {
     awaitPut(open.get(3));
 
     await()
-        .untilAsserted(
-            () ->
-                assertThat(open.get(0).cluster().members())
-                    .filteredOn(Member::voter)
-                    .extracting(member -> member.id().name())
-                    .containsExactly("orders-0", "orders-1", "orders-2"));
+        .untilAsserted(() ->
+            assertThat(open.get(0).cluster().members())
+                .filteredOn(Member::voter)
+                .extracting(member -> member.id().name())
+                .containsExactly("orders-0", "orders-1", "orders-2"));
     assertThat(open.get(0).cluster().members())
         .allMatch(member -> member.address().startsWith("127.0.0.1:"));
   }

@@ -21,9 +21,8 @@ import org.junit.jupiter.api.Test;
 class ClonedVolumesTest extends ClonedVolumesFixture {
   private static void awaitAddresses(ReplicatedStore store, List<String> addresses) {
     await()
-        .until(
-            () ->
-                store.cluster().members().stream().map(Member::address).toList().equals(addresses));
+        .until(() ->
+            store.cluster().members().stream().map(Member::address).toList().equals(addresses));
   }
 
   @Test

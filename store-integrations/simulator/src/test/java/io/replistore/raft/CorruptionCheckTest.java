@@ -99,11 +99,10 @@ class CorruptionCheckTest {
 
     await()
         .pollInterval(Duration.ofMillis(20))
-        .until(
-            () -> {
-              leader.kv().compact(leader.kv().put("tick", "x").revision());
-              return back.status().failure().isPresent();
-            });
+        .until(() -> {
+          leader.kv().compact(leader.kv().put("tick", "x").revision());
+          return back.status().failure().isPresent();
+        });
 
     awaitStopped(back);
     assertOthersUntouched(damaged);
@@ -245,10 +244,9 @@ class CorruptionCheckTest {
     rejoinEmpty("b");
     rejoinEmpty("c");
     await()
-        .until(
-            () ->
-                Files.exists(root.resolve("b/meta/WITNESS"))
-                    && Files.exists(root.resolve("c/meta/WITNESS")));
+        .until(() ->
+            Files.exists(root.resolve("b/meta/WITNESS"))
+                && Files.exists(root.resolve("c/meta/WITNESS")));
     Revision revision = cluster.get("a").kv().get("price").header().revision();
     cluster.stop("a");
     changeLastDigit("a", '1');
@@ -305,11 +303,10 @@ class CorruptionCheckTest {
   private void lead(String member) {
     await()
         .ignoreExceptions()
-        .until(
-            () -> {
-              cluster.get(member).cluster().transferLeadership(MemberId.of(member));
-              return cluster.get(member).status().isLeader();
-            });
+        .until(() -> {
+          cluster.get(member).cluster().transferLeadership(MemberId.of(member));
+          return cluster.get(member).status().isLeader();
+        });
   }
 
   /** Writes until a member that lacks these writes needs a snapshot. */
@@ -318,11 +315,10 @@ class CorruptionCheckTest {
     long made = leader.metrics().snapshots().made();
     await()
         .pollInterval(Duration.ofMillis(50))
-        .until(
-            () -> {
-              leader.kv().put("tick", "x");
-              return leader.metrics().snapshots().made() >= made + 2;
-            });
+        .until(() -> {
+          leader.kv().put("tick", "x");
+          return leader.metrics().snapshots().made() >= made + 2;
+        });
   }
 
   private void rejoinEmpty(String member) throws IOException {

@@ -319,12 +319,11 @@ class EarlyCommitClusterTest {
   /** The writer is the nearest follower, so it syncs each entry before the others. */
   private void start(int voters, UnaryOperator<RaftStoreConfig.Builder> options) {
     cluster =
-        simulation.cluster(
-            o ->
-                o.size(voters)
-                    .config(c -> c.electionTimeout(Duration.ofSeconds(1)))
-                    .config(c -> c.requestTimeout(Duration.ofSeconds(30)))
-                    .config(options));
+        simulation.cluster(o ->
+            o.size(voters)
+                .config(c -> c.electionTimeout(Duration.ofSeconds(1)))
+                .config(c -> c.requestTimeout(Duration.ofSeconds(30)))
+                .config(options));
     leader = cluster.leader();
     others = new ArrayList<>(cluster.members());
     others.remove(leader);

@@ -87,14 +87,12 @@ class HealthTest {
       // Listens on both other members, because only the leader notices it.
       cluster.all().stream()
           .filter(one -> !one.cluster().self().equals(id(gone)))
-          .forEach(
-              one ->
-                  one.cluster()
-                      .addHealthListener(
-                          h ->
-                              h.members().stream()
-                                  .filter(m -> m.member().id().equals(id(gone)))
-                                  .forEach(m -> received.add(m.condition()))));
+          .forEach(one ->
+              one.cluster()
+                  .addHealthListener(h ->
+                      h.members().stream()
+                          .filter(m -> m.member().id().equals(id(gone)))
+                          .forEach(m -> received.add(m.condition()))));
       cluster.stop(gone);
 
       ClusterHealth health =

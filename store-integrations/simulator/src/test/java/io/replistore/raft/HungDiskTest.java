@@ -81,11 +81,10 @@ class HungDiskTest {
     simulation.sleep(Duration.ofSeconds(1));
 
     Duration began = simulation.elapsed();
-    follower.call(
-        () -> {
-          store.close();
-          return true;
-        });
+    follower.call(() -> {
+      store.close();
+      return true;
+    });
     assertThat(simulation.elapsed().minus(began)).isLessThan(Duration.ofSeconds(20));
 
     simulation.sleep(Duration.ofSeconds(35));

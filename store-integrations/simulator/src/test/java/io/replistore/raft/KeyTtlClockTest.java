@@ -177,19 +177,17 @@ class KeyTtlClockTest {
     for (int i = 0; i < 15 * writers; i++) {
       String key = "/during/" + i;
       var unused =
-          leader.call(
-              () ->
-                  leader
-                      .store()
-                      .async()
-                      .kv()
-                      .put(Bytes.utf8(key), Bytes.empty(), options)
-                      .thenRun(
-                          () -> {
-                            if (hasTtl) {
-                              due.put(key, simulation.elapsed().plus(TTL));
-                            }
-                          }));
+          leader.call(() ->
+              leader
+                  .store()
+                  .async()
+                  .kv()
+                  .put(Bytes.utf8(key), Bytes.empty(), options)
+                  .thenRun(() -> {
+                    if (hasTtl) {
+                      due.put(key, simulation.elapsed().plus(TTL));
+                    }
+                  }));
       pass(1_300 / writers);
     }
     simulation.network().heal();

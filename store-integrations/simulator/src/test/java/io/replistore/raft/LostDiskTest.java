@@ -89,11 +89,10 @@ class LostDiskTest {
           .hasMessageContaining("has no data");
     }
     await()
-        .untilAsserted(
-            () ->
-                assertThatThrownBy(() -> left.store().kv().put("new", "1"))
-                    .isInstanceOf(NoLeaderException.class)
-                    .hasMessageContaining("lost its data"));
+        .untilAsserted(() ->
+            assertThatThrownBy(() -> left.store().kv().put("new", "1"))
+                .isInstanceOf(NoLeaderException.class)
+                .hasMessageContaining("lost its data"));
     assertThat(left.store().kv().get("old", o -> o.serializable()).exists()).isTrue();
   }
 
@@ -105,11 +104,10 @@ class LostDiskTest {
     loseDisk(cluster.member("b"));
 
     await()
-        .untilAsserted(
-            () ->
-                assertThatThrownBy(() -> cluster.member("c").store().kv().put("new", "1"))
-                    .isInstanceOf(NoLeaderException.class)
-                    .hasMessageContaining("[a] unreachable, and [b] restarted with empty"));
+        .untilAsserted(() ->
+            assertThatThrownBy(() -> cluster.member("c").store().kv().put("new", "1"))
+                .isInstanceOf(NoLeaderException.class)
+                .hasMessageContaining("[a] unreachable, and [b] restarted with empty"));
   }
 
   /** The old disk lacks the votes and acknowledgments that the member has given since. */

@@ -88,12 +88,9 @@ class OverdueDutyTest {
   void healthyCluster_withCrashesDowntimeAndClockJumps_raisesNoAlarm() {
     Simulation simulation = Simulation.current();
     SimulatedCluster cluster =
-        simulation.cluster(
-            o ->
-                o.config(
-                    c ->
-                        c.corruptionCheckInterval(MINUTE)
-                            .autoCompaction(AutoCompaction.keepFor(MINUTE))));
+        simulation.cluster(o ->
+            o.config(c ->
+                c.corruptionCheckInterval(MINUTE).autoCompaction(AutoCompaction.keepFor(MINUTE))));
     for (int life = 0; life < 12; life++) {
       for (int i = 0; i < 6; i++) {
         SimulatedMember leader = cluster.leader();

@@ -160,11 +160,10 @@ class PredecessorSessionsTest {
     Session closed = open(member, Duration.ZERO);
     LeaseId revoked = open();
 
-    member.call(
-        () -> {
-          closed.close();
-          return member.store().leases().revoke(revoked);
-        });
+    member.call(() -> {
+      closed.close();
+      return member.store().leases().revoke(revoked);
+    });
     simulation.sleep(TTL.dividedBy(3)); // A renewal detects the revocation.
 
     assertThat(member.dataDirectory().resolve("staging/SESSIONS")).hasSize(bytes);

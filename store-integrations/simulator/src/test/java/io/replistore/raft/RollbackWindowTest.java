@@ -213,10 +213,8 @@ class RollbackWindowTest {
 
       IntStream.range(0, 200)
           .mapToObj(i -> cluster.all().get(i % 3).cluster())
-          .map(
-              one ->
-                  CompletableFuture.runAsync(
-                      one::finalizeUpgrade, task -> new Thread(task).start()))
+          .map(one ->
+              CompletableFuture.runAsync(one::finalizeUpgrade, task -> new Thread(task).start()))
           .toList()
           .forEach(CompletableFuture::join);
       assertFormat(cluster, 5);

@@ -41,11 +41,10 @@ class StartTest {
     simulation = Simulation.current();
     simulation.checkInvariants();
     cluster =
-        simulation.cluster(
-            o ->
-                o.config(config -> options.apply(config))
-                    .application(
-                        store -> openedAt.put(store.cluster().self().name(), revisionOf(store))));
+        simulation.cluster(o ->
+            o.config(config -> options.apply(config))
+                .application(
+                    store -> openedAt.put(store.cluster().self().name(), revisionOf(store))));
     List<SimulatedMember> followers = new ArrayList<>(cluster.members());
     leader = cluster.leader();
     followers.remove(leader);

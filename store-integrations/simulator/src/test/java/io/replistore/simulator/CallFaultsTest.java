@@ -108,11 +108,10 @@ class CallFaultsTest {
     cluster.injectFaults(Duration.ofSeconds(1), Fault.UNKNOWN_OUTCOME);
 
     while (rounds < 5) {
-      member.call(
-          () -> {
-            callAll(simulation, member.store());
-            return rounds;
-          });
+      member.call(() -> {
+        callAll(simulation, member.store());
+        return rounds;
+      });
     }
 
     assertThat(unknown).isEmpty();

@@ -64,12 +64,11 @@ public final class Internals {
     process
         .disk()
         .drive()
-        .setSyncListener(
-            () -> {
-              while (Thread.currentThread().getName().contains("-snapshot")) {
-                LockSupport.park();
-              }
-            });
+        .setSyncListener(() -> {
+          while (Thread.currentThread().getName().contains("-snapshot")) {
+            LockSupport.park();
+          }
+        });
   }
 
   /** Ends {@link #hangSnapshots} for the next start of the process. */

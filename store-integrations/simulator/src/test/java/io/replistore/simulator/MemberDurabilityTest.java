@@ -50,11 +50,10 @@ class MemberDurabilityTest {
     String identity = Files.readString(data.resolve("IDENTITY"));
 
     Path kept =
-        process.call(
-            () -> {
-              new DamagedDirectory(config(process)).setAside(2, 0);
-              return data.resolve("kept/1-revision-2");
-            });
+        process.call(() -> {
+          new DamagedDirectory(config(process)).setAside(2, 0);
+          return data.resolve("kept/1-revision-2");
+        });
     process.end("loses power", true);
 
     assertThat(kept.resolve("IDENTITY")).hasContent(identity);
@@ -104,20 +103,18 @@ class MemberDurabilityTest {
     process
         .disk()
         .drive()
-        .setSyncListener(
-            () -> {
-              if (syncs.incrementAndGet() == sync) {
-                isReached.complete(true);
-                new CompletableFuture<>().join();
-              }
-            });
+        .setSyncListener(() -> {
+          if (syncs.incrementAndGet() == sync) {
+            isReached.complete(true);
+            new CompletableFuture<>().join();
+          }
+        });
     var unused =
-        process.call(
-            () -> {
-              Thread writer = new Thread(() -> write(open(process)));
-              writer.start();
-              return writer;
-            });
+        process.call(() -> {
+          Thread writer = new Thread(() -> write(open(process)));
+          writer.start();
+          return writer;
+        });
     isReached.join();
     process.end("is killed", false);
   }

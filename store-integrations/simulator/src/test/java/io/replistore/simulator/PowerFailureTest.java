@@ -203,11 +203,10 @@ class PowerFailureTest {
 
   private static void run(SimulatedProcess process, Work work) {
     var unused =
-        process.call(
-            () -> {
-              work.run();
-              return work;
-            });
+        process.call(() -> {
+          work.run();
+          return work;
+        });
   }
 
   private String files() throws IOException {

@@ -57,16 +57,15 @@ class SharedPoolsTest {
 
   @Test
   void staticTimer_belongsToTheProcess() {
-    assertBelongsToProcess(
-        task ->
-            TIMER.schedule(
-                new TimerTask() {
-                  @Override
-                  public void run() {
-                    task.run();
-                  }
-                },
-                0));
+    assertBelongsToProcess(task ->
+        TIMER.schedule(
+            new TimerTask() {
+              @Override
+              public void run() {
+                task.run();
+              }
+            },
+            0));
   }
 
   @Test
@@ -81,11 +80,10 @@ class SharedPoolsTest {
     Set<Thread> threads = ConcurrentHashMap.newKeySet();
     IntStream.range(0, 8)
         .parallel()
-        .forEach(
-            i -> {
-              simulation.sleep(Duration.ofSeconds(1));
-              threads.add(Thread.currentThread());
-            });
+        .forEach(i -> {
+          simulation.sleep(Duration.ofSeconds(1));
+          threads.add(Thread.currentThread());
+        });
 
     assertThat(threads).hasSizeGreaterThan(1);
   }

@@ -83,17 +83,15 @@ class SimulatedClusterTest {
   void kill_duringSlowSyncs_tearsOnlyWritesThatWereNotAcknowledged(Simulation simulation) {
     AtomicInteger acknowledged = new AtomicInteger();
     SimulatedCluster cluster =
-        simulation.cluster(
-            o ->
-                o.size(1)
-                    .application(
-                        store -> {
-                          while (true) {
-                            store.kv().put("/" + acknowledged.get(), "x".repeat(100));
-                            acknowledged.incrementAndGet();
-                            Thread.sleep(5);
-                          }
-                        }));
+        simulation.cluster(o ->
+            o.size(1)
+                .application(store -> {
+                  while (true) {
+                    store.kv().put("/" + acknowledged.get(), "x".repeat(100));
+                    acknowledged.incrementAndGet();
+                    Thread.sleep(5);
+                  }
+                }));
     SimulatedMember only = cluster.member("a");
 
     for (int i = 0; i < 6; i++) {

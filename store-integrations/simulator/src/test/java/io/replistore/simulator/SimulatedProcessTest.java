@@ -198,11 +198,10 @@ class SimulatedProcessTest {
 
   private static Path write(SimulatedProcess process, String text) {
     Path file = process.disk().directory().resolve("file");
-    return process.call(
-        () -> {
-          DurableFiles.replace(file, text.getBytes("UTF-8"));
-          return file;
-        });
+    return process.call(() -> {
+      DurableFiles.replace(file, text.getBytes("UTF-8"));
+      return file;
+    });
   }
 
   @Test

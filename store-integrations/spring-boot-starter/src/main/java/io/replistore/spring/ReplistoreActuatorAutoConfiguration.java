@@ -87,11 +87,10 @@ public class ReplistoreActuatorAutoConfiguration {
     /** Spring Boot creates a timer for each observation, which would duplicate our metrics. */
     @Bean
     static MeterFilter replistoreObservationsMeterFilter() {
-      return MeterFilter.deny(
-          id ->
-              Stream.of(ReplistoreObservations.NAME, ReplistoreObservations.ACQUISITION_NAME)
-                  .anyMatch(
-                      name -> id.getName().equals(name) || id.getName().equals(name + ".active")));
+      return MeterFilter.deny(id ->
+          Stream.of(ReplistoreObservations.NAME, ReplistoreObservations.ACQUISITION_NAME)
+              .anyMatch(
+                  name -> id.getName().equals(name) || id.getName().equals(name + ".active")));
     }
   }
 

@@ -45,40 +45,37 @@ class AdminEndpointMaskingTest {
     EXPOSED
         .withPropertyValues(SHOW + show, "management.endpoint.replistore.roles=" + roles)
         .withBean(SanitizingFunction.class, () -> function)
-        .run(
-            context -> {
-              plantDeadLetters(context, 1);
-              plantLimits(context).change(edit -> edit.put("rate", "2"));
-              await().until(() -> get(context, 200, "history", LIMITS).findValue("after") != null);
-              context.getBean(ReplicatedStore.class).kv().put("/limits/rate", "hunter2");
-              await().until(() -> attention(context).contains("is rejected"));
+        .run(context -> {
+          plantDeadLetters(context, 1);
+          plantLimits(context).change(edit -> edit.put("rate", "2"));
+          await().until(() -> get(context, 200, "history", LIMITS).findValue("after") != null);
+          context.getBean(ReplicatedStore.class).kv().put("/limits/rate", "hunter2");
+          await().until(() -> attention(context).contains("is rejected"));
 
-              JsonNode letter = get(context, 200, "dead-letters", Map.of("name", NAME));
-              for (JsonNode value :
-                  List.of(
-                      letter.findValue("value"),
-                      letter.findValue("error"),
-                      get(context, 200, "values", LIMITS).findValue("value"),
-                      get(context, 200, "history", LIMITS).findValue("after"),
-                      get(context, 200, "configurations", LIMITS).findValue("rejection"))) {
-                assertThat(value.asText().equals("******")).as("%s", value).isEqualTo(!isShown);
-              }
-              assertThat(attention(context)).doesNotContain("hunter2");
+          JsonNode letter = get(context, 200, "dead-letters", Map.of("name", NAME));
+          for (JsonNode value :
+              List.of(
+                  letter.findValue("value"),
+                  letter.findValue("error"),
+                  get(context, 200, "values", LIMITS).findValue("value"),
+                  get(context, 200, "history", LIMITS).findValue("after"),
+                  get(context, 200, "configurations", LIMITS).findValue("rejection"))) {
+            assertThat(value.asText().equals("******")).as("%s", value).isEqualTo(!isShown);
+          }
+          assertThat(attention(context)).doesNotContain("hunter2");
 
-              List<JsonNode> views = new ArrayList<>(List.of(letter));
-              Stream.of("values", "history", "configurations")
-                  .forEach(view -> views.add(get(context, 200, view, LIMITS)));
-              if (show.isEmpty()) {
-                assertThat(
-                        Stream.concat(
-                                SensitiveFields.VALUES.stream(), SensitiveFields.MESSAGES.stream())
-                            .flatMap(
-                                field ->
-                                    views.stream()
-                                        .flatMap(view -> view.findValuesAsText(field).stream())))
-                    .containsOnly("******");
-              }
-            });
+          List<JsonNode> views = new ArrayList<>(List.of(letter));
+          Stream.of("values", "history", "configurations")
+              .forEach(view -> views.add(get(context, 200, view, LIMITS)));
+          if (show.isEmpty()) {
+            assertThat(
+                    Stream.concat(
+                            SensitiveFields.VALUES.stream(), SensitiveFields.MESSAGES.stream())
+                        .flatMap(field ->
+                            views.stream().flatMap(view -> view.findValuesAsText(field).stream())))
+                .containsOnly("******");
+          }
+        });
   }
 
   @ParameterizedTest
@@ -86,61 +83,53 @@ class AdminEndpointMaskingTest {
   void keys_followShowValues_andRecipeNamesAreShown(String show, boolean isShown) {
     EXPOSED
         .withPropertyValues(SHOW + show, "replistore.elections=secret")
-        .run(
-            context -> {
-              ReplicatedStore store = context.getBean(ReplicatedStore.class);
-              store.coordination().lock("secret").lock(WAIT);
-              store.coordination().queue("secret").add("x");
-              store.kv().put("/secret/rate", "1");
-              context.getBean(LiveConfigurations.class).view("/secret/", Limits.class);
-              plantLimits(context).change(edit -> edit.put("secret", "2"));
-              await().until(() -> get(context, 200, "history", LIMITS).get("items").size() > 1);
-              await().until(() -> !get(context, 200, "elections", Map.of()).get("items").isEmpty());
-              List<JsonNode> views = new ArrayList<>();
-              for (String view : List.of("locks", "elections", "queues")) {
-                assertThat(get(context, 200, view, Map.of("prefix", "se")).findValuesAsText("name"))
-                    .containsExactly("secret");
-              }
-              store.namespace("t/").coordination().readWriteLock("inner").readLock().lock(WAIT);
-              assertThat(
-                      get(context, 200, "locks", Map.of("namespace", "t/"))
-                          .findValuesAsText("name"))
-                  .containsExactly("inner");
-              for (String view : List.of("configurations", "usage")) {
-                views.add(get(context, 200, view, Map.of()));
-              }
-              for (String view : List.of("history", "configurations", "usage")) {
-                views.add(get(context, 200, view, LIMITS));
-              }
-              assertThat(views)
-                  .allMatch(view -> view.toString().contains("secret") == isShown)
-                  .allMatch(view -> view.has("maskedBy") != isShown);
-            });
+        .run(context -> {
+          ReplicatedStore store = context.getBean(ReplicatedStore.class);
+          store.coordination().lock("secret").lock(WAIT);
+          store.coordination().queue("secret").add("x");
+          store.kv().put("/secret/rate", "1");
+          context.getBean(LiveConfigurations.class).view("/secret/", Limits.class);
+          plantLimits(context).change(edit -> edit.put("secret", "2"));
+          await().until(() -> get(context, 200, "history", LIMITS).get("items").size() > 1);
+          await().until(() -> !get(context, 200, "elections", Map.of()).get("items").isEmpty());
+          List<JsonNode> views = new ArrayList<>();
+          for (String view : List.of("locks", "elections", "queues")) {
+            assertThat(get(context, 200, view, Map.of("prefix", "se")).findValuesAsText("name"))
+                .containsExactly("secret");
+          }
+          store.namespace("t/").coordination().readWriteLock("inner").readLock().lock(WAIT);
+          assertThat(get(context, 200, "locks", Map.of("namespace", "t/")).findValuesAsText("name"))
+              .containsExactly("inner");
+          for (String view : List.of("configurations", "usage")) {
+            views.add(get(context, 200, view, Map.of()));
+          }
+          for (String view : List.of("history", "configurations", "usage")) {
+            views.add(get(context, 200, view, LIMITS));
+          }
+          assertThat(views)
+              .allMatch(view -> view.toString().contains("secret") == isShown)
+              .allMatch(view -> view.has("maskedBy") != isShown);
+        });
   }
 
   @Test
   void maskedKeys_areNotRevealedByCursorsOrPrefixes() {
-    EXPOSED.run(
-        context -> {
-          for (String prefix : List.of("/order/ab/", "/order/ab-c/")) {
-            var unused = context.getBean(Coordination.class).config(prefix, values -> 1);
-          }
-          String view = "configurations";
-          assertThat(
-                  get(context, 200, view, Map.of("prefix", "/order/", "limit", 1))
-                      .get("next")
-                      .asText())
-              .isEqualTo("1");
-          assertThat(get(context, 403, view, Map.of("prefix", "/order/a")).toString())
-              .contains("show-values");
-          get(context, 403, view, Map.of("prefix", "/order/x"));
-          assertThat(
-                  get(context, 200, view, Map.of("prefix", "/order/ab/"))
-                      .findValuesAsText("prefix"))
-              .containsExactly("/order/ab/");
-          get(context, 400, view, Map.of("after", "MG9yZGVy"));
-          get(context, 403, "usage", Map.of("prefix", "/tokens/9"));
-        });
+    EXPOSED.run(context -> {
+      for (String prefix : List.of("/order/ab/", "/order/ab-c/")) {
+        var unused = context.getBean(Coordination.class).config(prefix, values -> 1);
+      }
+      String view = "configurations";
+      assertThat(
+              get(context, 200, view, Map.of("prefix", "/order/", "limit", 1)).get("next").asText())
+          .isEqualTo("1");
+      assertThat(get(context, 403, view, Map.of("prefix", "/order/a")).toString())
+          .contains("show-values");
+      get(context, 403, view, Map.of("prefix", "/order/x"));
+      assertThat(get(context, 200, view, Map.of("prefix", "/order/ab/")).findValuesAsText("prefix"))
+          .containsExactly("/order/ab/");
+      get(context, 400, view, Map.of("after", "MG9yZGVy"));
+      get(context, 403, "usage", Map.of("prefix", "/tokens/9"));
+    });
   }
 
   @Test
@@ -150,16 +139,15 @@ class AdminEndpointMaskingTest {
     EXPOSED
         .withPropertyValues(SHOW + "always")
         .withBean(SanitizingFunction.class, () -> function)
-        .run(
-            context -> {
-              ReplicatedStore inner = context.getBean(ReplicatedStore.class).namespace("/secret");
-              inner.kv().put("/db/url", "hunter2");
-              var unused = inner.coordination().config("/db/", values -> values.text("url", ""));
-              assertThat(
-                      get(context, 200, "values", Map.of("namespace", "/secret", "prefix", "/db/"))
-                          .toString())
-                  .contains("******")
-                  .doesNotContain("hunter2");
-            });
+        .run(context -> {
+          ReplicatedStore inner = context.getBean(ReplicatedStore.class).namespace("/secret");
+          inner.kv().put("/db/url", "hunter2");
+          var unused = inner.coordination().config("/db/", values -> values.text("url", ""));
+          assertThat(
+                  get(context, 200, "values", Map.of("namespace", "/secret", "prefix", "/db/"))
+                      .toString())
+              .contains("******")
+              .doesNotContain("hunter2");
+        });
   }
 }

@@ -44,81 +44,73 @@ class AdminEndpointRepairsTest {
   void operations_unrestrictedAccessAlone_nameTheProperty() {
     EXPOSED
         .withPropertyValues("management.endpoint.replistore.access=UNRESTRICTED")
-        .run(
-            context -> {
-              for (String path :
-                  List.of(
-                      "locks/release",
-                      "elections/release",
-                      "jobs/rerun",
-                      "jobs/dismiss",
-                      "jobs/dismiss-job",
-                      "dead-letters/redrive",
-                      "dead-letters/discard",
-                      "configurations/revert")) {
-                assertThat(post(context, 403, path, Map.of()).toString()).contains(OPERATIONS);
-              }
-            });
+        .run(context -> {
+          for (String path :
+              List.of(
+                  "locks/release",
+                  "elections/release",
+                  "jobs/rerun",
+                  "jobs/dismiss",
+                  "jobs/dismiss-job",
+                  "dead-letters/redrive",
+                  "dead-letters/discard",
+                  "configurations/revert")) {
+            assertThat(post(context, 403, path, Map.of()).toString()).contains(OPERATIONS);
+          }
+        });
   }
 
   @Test
   void release_needsTheHoldersToken() {
-    ENABLED.run(
-        context -> {
-          long token =
-              context
-                  .getBean(Coordination.class)
-                  .readWriteLock(NAME)
-                  .writeLock()
-                  .lock(WAIT)
-                  .token()
-                  .value();
-          assertThat(
-                  post(context, 409, "locks/release", Map.of("name", NAME, "token", token + 1))
-                      .toString())
-              .contains("local with token " + token);
-          post(context, 200, "locks/release", Map.of("name", NAME, "token", token));
-          post(context, 409, "locks/release", Map.of("name", NAME, "token", token));
-        });
+    ENABLED.run(context -> {
+      long token =
+          context
+              .getBean(Coordination.class)
+              .readWriteLock(NAME)
+              .writeLock()
+              .lock(WAIT)
+              .token()
+              .value();
+      assertThat(
+              post(context, 409, "locks/release", Map.of("name", NAME, "token", token + 1))
+                  .toString())
+          .contains("local with token " + token);
+      post(context, 200, "locks/release", Map.of("name", NAME, "token", token));
+      post(context, 409, "locks/release", Map.of("name", NAME, "token", token));
+    });
   }
 
   @Test
   void missedRuns_areRerunOrDismissedAsASeries() {
-    ENABLED.run(
-        context -> {
-          Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
-          List<Instant> due =
-              IntStream.range(-9, 0).mapToObj(i -> now.plusSeconds(60L * i)).toList();
-          String id = plantMissedRuns(context, now, due);
+    ENABLED.run(context -> {
+      Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+      List<Instant> due = IntStream.range(-9, 0).mapToObj(i -> now.plusSeconds(60L * i)).toList();
+      String id = plantMissedRuns(context, now, due);
 
-          assertThat(attention(context))
-              .contains("MISSED; 9 missed runs, from " + due.get(0) + " to " + due.get(8));
-          JsonNode shown = get(context, 200, "jobs", Map.of()).at("/items/0/failures/0");
-          assertThat(shown.get("count").asInt()).isEqualTo(9);
-          String first = shown.get("first").asText();
-          String last = shown.get("last").asText();
-          Map<String, String> series = Map.of("id", id, "first", first, "last", last);
+      assertThat(attention(context))
+          .contains("MISSED; 9 missed runs, from " + due.get(0) + " to " + due.get(8));
+      JsonNode shown = get(context, 200, "jobs", Map.of()).at("/items/0/failures/0");
+      assertThat(shown.get("count").asInt()).isEqualTo(9);
+      String first = shown.get("first").asText();
+      String last = shown.get("last").asText();
+      Map<String, String> series = Map.of("id", id, "first", first, "last", last);
 
-          post(context, 400, "jobs/rerun", Map.of("id", id, "first", first));
-          post(
-              context,
-              400,
-              "jobs/rerun",
-              Map.of("id", id, "due", last, "first", first, "last", last));
-          post(context, 400, "jobs/dismiss", Map.of("id", id, "first", last, "last", first));
-          post(context, 200, "jobs/rerun", Map.of("id", id, "due", last));
-          assertThat(post(context, 200, "jobs/rerun", series).get("runs").asInt()).isEqualTo(8);
-          post(context, 409, "jobs/rerun", series);
-          post(context, 200, "jobs/dismiss", series);
-          post(context, 409, "jobs/dismiss", series);
-          assertThat(attention(context)).doesNotContain("settle");
+      post(context, 400, "jobs/rerun", Map.of("id", id, "first", first));
+      post(context, 400, "jobs/rerun", Map.of("id", id, "due", last, "first", first, "last", last));
+      post(context, 400, "jobs/dismiss", Map.of("id", id, "first", last, "last", first));
+      post(context, 200, "jobs/rerun", Map.of("id", id, "due", last));
+      assertThat(post(context, 200, "jobs/rerun", series).get("runs").asInt()).isEqualTo(8);
+      post(context, 409, "jobs/rerun", series);
+      post(context, 200, "jobs/dismiss", series);
+      post(context, 409, "jobs/dismiss", series);
+      assertThat(attention(context)).doesNotContain("settle");
 
-          post(context, 400, "jobs/dismiss", Map.of("id", id, "first", first));
-          post(context, 400, "jobs/dismiss", Map.of("id", id));
-          post(context, 200, "jobs/dismiss-job", Map.of("id", id));
-          post(context, 409, "jobs/dismiss-job", Map.of("id", id));
-          assertThat(get(context, 200, "jobs", Map.of()).get("items")).isEmpty();
-        });
+      post(context, 400, "jobs/dismiss", Map.of("id", id, "first", first));
+      post(context, 400, "jobs/dismiss", Map.of("id", id));
+      post(context, 200, "jobs/dismiss-job", Map.of("id", id));
+      post(context, 409, "jobs/dismiss-job", Map.of("id", id));
+      assertThat(get(context, 200, "jobs", Map.of()).get("items")).isEmpty();
+    });
   }
 
   /** {@code CtlAdminTest} checks the other column of the table. */
@@ -132,16 +124,15 @@ class AdminEndpointRepairsTest {
     assertThat(rows).hasSize(9);
     ENABLED
         .withPropertyValues(CHANGES)
-        .run(
-            context -> {
-              plantDeadLetters(context, 3);
-              plantLimits(context);
-              for (MatchResult row : rows) {
-                Map<String, ?> body = prepareRepair(context, row.group(1));
-                post(context, 200, row.group(1), body);
-                post(context, Integer.parseInt(row.group(2)), row.group(1), body);
-              }
-            });
+        .run(context -> {
+          plantDeadLetters(context, 3);
+          plantLimits(context);
+          for (MatchResult row : rows) {
+            Map<String, ?> body = prepareRepair(context, row.group(1));
+            post(context, 200, row.group(1), body);
+            post(context, Integer.parseInt(row.group(2)), row.group(1), body);
+          }
+        });
   }
 
   private static Map<String, ?> prepareRepair(ApplicationContext context, String path) {
@@ -193,44 +184,39 @@ class AdminEndpointRepairsTest {
 
   @Test
   void deadLetters_areRemovedByIdOrByPage() {
-    ENABLED.run(
-        context -> {
-          plantDeadLetters(context, 4);
-          assertThat(attention(context)).contains("dead-letters?name=eu%2Fa+b%25%26%C3%A9");
-          List<String> ids =
-              get(context, 200, "dead-letters", Map.of("name", NAME)).findValuesAsText("id");
-          Map<String, String> two = Map.of("name", NAME, "ids", ids.get(0) + ", " + ids.get(3));
+    ENABLED.run(context -> {
+      plantDeadLetters(context, 4);
+      assertThat(attention(context)).contains("dead-letters?name=eu%2Fa+b%25%26%C3%A9");
+      List<String> ids =
+          get(context, 200, "dead-letters", Map.of("name", NAME)).findValuesAsText("id");
+      Map<String, String> two = Map.of("name", NAME, "ids", ids.get(0) + ", " + ids.get(3));
 
-          post(context, 400, "dead-letters/discard", Map.of("name", NAME, "limit", 1));
-          post(context, 400, "dead-letters/discard", Map.of("name", NAME));
-          assertThat(post(context, 200, "dead-letters/discard", two).get("discarded").asInt())
-              .isEqualTo(2);
-          post(context, 409, "dead-letters/discard", two);
-          post(context, 200, "dead-letters/redrive", Map.of("name", NAME, "limit", 10));
+      post(context, 400, "dead-letters/discard", Map.of("name", NAME, "limit", 1));
+      post(context, 400, "dead-letters/discard", Map.of("name", NAME));
+      assertThat(post(context, 200, "dead-letters/discard", two).get("discarded").asInt())
+          .isEqualTo(2);
+      post(context, 409, "dead-letters/discard", two);
+      post(context, 200, "dead-letters/redrive", Map.of("name", NAME, "limit", 10));
 
-          assertThat(get(context, 200, "queues", Map.of()).at("/items/0/depth").asInt())
-              .isEqualTo(2);
-          assertThat(attention(context)).doesNotContain("dead-letters");
+      assertThat(get(context, 200, "queues", Map.of()).at("/items/0/depth").asInt()).isEqualTo(2);
+      assertThat(attention(context)).doesNotContain("dead-letters");
 
-          SharedQueue inner =
-              context
-                  .getBean(ReplicatedStore.class)
-                  .namespace("t/")
-                  .coordination()
-                  .queue("q", o -> o.deliveriesMax(1));
-          inner.add("a");
-          try (QueueConsumer consumer = inner.consumer()) {
-            consumer.take(WAIT).orElseThrow().release(Duration.ZERO, "declined");
-          }
-          assertThat(get(context, 200, "problems", Map.of()).findValuesAsText("see"))
-              .contains("dead-letters?name=q&kind=fifo&namespace=t%2F");
-          post(
-              context,
-              200,
-              "dead-letters/redrive",
-              Map.of("name", "q", "limit", 1, "namespace", "t/"));
-          assertThat(inner.size()).isEqualTo(1);
-          get(context, 400, "usage", Map.of("namespace", "t"));
-        });
+      SharedQueue inner =
+          context
+              .getBean(ReplicatedStore.class)
+              .namespace("t/")
+              .coordination()
+              .queue("q", o -> o.deliveriesMax(1));
+      inner.add("a");
+      try (QueueConsumer consumer = inner.consumer()) {
+        consumer.take(WAIT).orElseThrow().release(Duration.ZERO, "declined");
+      }
+      assertThat(get(context, 200, "problems", Map.of()).findValuesAsText("see"))
+          .contains("dead-letters?name=q&kind=fifo&namespace=t%2F");
+      post(
+          context, 200, "dead-letters/redrive", Map.of("name", "q", "limit", 1, "namespace", "t/"));
+      assertThat(inner.size()).isEqualTo(1);
+      get(context, 400, "usage", Map.of("namespace", "t"));
+    });
   }
 }

@@ -88,34 +88,32 @@ class ClientModeTest {
   @Test
   void plainJob_hasMetersUntilItIsClosed() {
     client()
-        .run(
-            context -> {
-              MeterRegistry meters = new SimpleMeterRegistry();
-              context.getBean(ReplistoreMetrics.class).bindTo(meters);
-              Search ran = meters.find("replistore.job.runs").tag("outcome", "ran");
-              Schedule hourly = Schedule.every(Duration.ofHours(1));
-              try (ScheduledJob job =
-                  context.getBean(Coordination.class).schedule("settle", hourly, run -> {})) {
-                await().until(() -> ran.functionCounter().count() == 1);
-              }
-              await().until(() -> ran.meters().isEmpty());
-            });
+        .run(context -> {
+          MeterRegistry meters = new SimpleMeterRegistry();
+          context.getBean(ReplistoreMetrics.class).bindTo(meters);
+          Search ran = meters.find("replistore.job.runs").tag("outcome", "ran");
+          Schedule hourly = Schedule.every(Duration.ofHours(1));
+          try (ScheduledJob job =
+              context.getBean(Coordination.class).schedule("settle", hourly, run -> {})) {
+            await().until(() -> ran.functionCounter().count() == 1);
+          }
+          await().until(() -> ran.meters().isEmpty());
+        });
   }
 
   @Test
   void outage_endsReadinessButNotLiveness() {
     client()
-        .run(
-            context -> {
-              awaitReady(context);
-              assertThat(status(context, "Readiness")).isEqualTo("UP");
+        .run(context -> {
+          awaitReady(context);
+          assertThat(status(context, "Readiness")).isEqualTo("UP");
 
-              gateway.close();
+          gateway.close();
 
-              await().until(() -> status(context, "Readiness").equals("OUT_OF_SERVICE"));
-              assertThat(status(context, "")).isEqualTo("DEGRADED");
-              assertThat(status(context, "Liveness")).isEqualTo("UP");
-            });
+          await().until(() -> status(context, "Readiness").equals("OUT_OF_SERVICE"));
+          assertThat(status(context, "")).isEqualTo("DEGRADED");
+          assertThat(status(context, "Liveness")).isEqualTo("UP");
+        });
   }
 
   @Test
@@ -127,11 +125,10 @@ class ClientModeTest {
 
     client.run(context -> assertThat(status(context, "Readiness")).isEqualTo("OUT_OF_SERVICE"));
     ApplicationContextRunner live = client.withPropertyValues("replistore.config.prefix=/config/");
-    live.run(
-        context ->
-            assertThat(context)
-                .getFailure()
-                .hasStackTraceContaining("cannot read the configuration under \"/config/\""));
+    live.run(context ->
+        assertThat(context)
+            .getFailure()
+            .hasStackTraceContaining("cannot read the configuration under \"/config/\""));
     live.withPropertyValues("replistore.config.fail-fast=false")
         .run(context -> assertThat(context).hasNotFailed());
   }
@@ -144,48 +141,45 @@ class ClientModeTest {
             AdminEndpointFixture.OPERATIONS,
             "management.endpoints.web.exposure.include=replistore",
             "management.endpoint.replistore.access=UNRESTRICTED")
-        .run(
-            context -> {
-              awaitReady(context);
-              assertThat(context).doesNotHaveBean(WebOperations.class);
-              AdminEndpointFixture.post(context, 404, "upgrade/finalize", Map.of());
-              long token =
-                  server.coordination().lock("a/b").lock(Duration.ofMinutes(1)).token().value();
-              assertThat(
-                      AdminEndpointFixture.get(context, 200, "locks", Map.of())
-                          .findValuesAsText("name"))
-                  .containsExactly("a/b");
-              AdminEndpointFixture.post(
-                  context, 200, "locks/release", Map.of("name", "a/b", "token", token));
-              assertThat(context.getBean(ClientEndpoint.class).health())
-                  .containsEntry("self", "worker-1")
-                  .containsEntry("attention", List.of())
-                  .containsKey("locks");
-            });
+        .run(context -> {
+          awaitReady(context);
+          assertThat(context).doesNotHaveBean(WebOperations.class);
+          AdminEndpointFixture.post(context, 404, "upgrade/finalize", Map.of());
+          long token =
+              server.coordination().lock("a/b").lock(Duration.ofMinutes(1)).token().value();
+          assertThat(
+                  AdminEndpointFixture.get(context, 200, "locks", Map.of())
+                      .findValuesAsText("name"))
+              .containsExactly("a/b");
+          AdminEndpointFixture.post(
+              context, 200, "locks/release", Map.of("name", "a/b", "token", token));
+          assertThat(context.getBean(ClientEndpoint.class).health())
+              .containsEntry("self", "worker-1")
+              .containsEntry("attention", List.of())
+              .containsKey("locks");
+        });
   }
 
   @Test
   void actuator_showingAllValues_hidesThePassword() {
     client()
         .withPropertyValues("replistore.client.user=shop", "replistore.client.password=hunter2")
-        .run(
-            context -> {
-              List<SanitizingFunction> functions =
-                  List.of(context.getBean(SanitizingFunction.class));
-              var beans = new ConfigurationPropertiesReportEndpoint(functions, Show.ALWAYS);
-              beans.setApplicationContext(context);
-              var environment =
-                  new EnvironmentEndpoint(context.getEnvironment(), functions, Show.ALWAYS);
+        .run(context -> {
+          List<SanitizingFunction> functions = List.of(context.getBean(SanitizingFunction.class));
+          var beans = new ConfigurationPropertiesReportEndpoint(functions, Show.ALWAYS);
+          beans.setApplicationContext(context);
+          var environment =
+              new EnvironmentEndpoint(context.getEnvironment(), functions, Show.ALWAYS);
 
-              for (Object report :
-                  List.of(
-                      beans.configurationPropertiesWithPrefix("replistore"),
-                      environment.environment("replistore.*"))) {
-                assertThat(new ObjectMapper().writeValueAsString(report))
-                    .contains("shop")
-                    .doesNotContain("hunter2");
-              }
-            });
+          for (Object report :
+              List.of(
+                  beans.configurationPropertiesWithPrefix("replistore"),
+                  environment.environment("replistore.*"))) {
+            assertThat(new ObjectMapper().writeValueAsString(report))
+                .contains("shop")
+                .doesNotContain("hunter2");
+          }
+        });
   }
 
   @Test
@@ -275,60 +269,56 @@ class ClientModeTest {
   void meters_showTheQueuesOfTheServer() {
     server.coordination().queue("mail").add("a");
     client()
-        .run(
-            context -> {
-              MeterRegistry registry = new SimpleMeterRegistry();
-              context.getBean(ReplistoreMetrics.class).bindTo(registry);
-              await()
-                  .until(
-                      () ->
-                          registry.get("replistore.queue.depth").gauges().stream()
-                              .anyMatch(depth -> depth.value() == 1));
-            });
+        .run(context -> {
+          MeterRegistry registry = new SimpleMeterRegistry();
+          context.getBean(ReplistoreMetrics.class).bindTo(registry);
+          await()
+              .until(() ->
+                  registry.get("replistore.queue.depth").gauges().stream()
+                      .anyMatch(depth -> depth.value() == 1));
+        });
   }
 
   @Test
   void meters_omitThoseOfAMember() {
     client()
-        .run(
-            context -> {
-              ReplicatedStore store = awaitReady(context);
-              MeterRegistry registry = new SimpleMeterRegistry();
-              context.getBean(ReplistoreMetrics.class).bindTo(registry);
-              store.kv().put("a", "1");
+        .run(context -> {
+          ReplicatedStore store = awaitReady(context);
+          MeterRegistry registry = new SimpleMeterRegistry();
+          context.getBean(ReplistoreMetrics.class).bindTo(registry);
+          store.kv().put("a", "1");
 
-              assertThat(registry.get("replistore.ready").gauge().value()).isOne();
-              assertThat(registry.get("replistore.revision").gauge().value()).isEqualTo(2);
-              assertThat(registry.find("replistore.alarm").tag("alarm", "no_space").gauge())
-                  .isNull();
-              assertThat(registry.get("replistore.certificate.remaining").meters())
-                  .extracting(meter -> meter.getId().getTag("use"))
-                  .containsOnly("client");
-              await().until(() -> registry.find("replistore.requests").timer() != null);
-              assertThat(registry.getMeters())
-                  .extracting(meter -> meter.getId().getName().substring("replistore.".length()))
-                  .containsOnly(
-                      "alarm",
-                      "certificate.remaining",
-                      "changes.pending",
-                      "config.unread",
-                      "healthy",
-                      "job.overdue",
-                      "job.unrepaired",
-                      "queue.claims",
-                      "queue.dead.letters",
-                      "queue.depth",
-                      "queue.oldest.age",
-                      "raft.leader.changes",
-                      "raft.leader.known",
-                      "raft.term",
-                      "reads.waiting",
-                      "ready",
-                      "recipe.events",
-                      "requests",
-                      "requests.histogram",
-                      "revision",
-                      "watchers");
-            });
+          assertThat(registry.get("replistore.ready").gauge().value()).isOne();
+          assertThat(registry.get("replistore.revision").gauge().value()).isEqualTo(2);
+          assertThat(registry.find("replistore.alarm").tag("alarm", "no_space").gauge()).isNull();
+          assertThat(registry.get("replistore.certificate.remaining").meters())
+              .extracting(meter -> meter.getId().getTag("use"))
+              .containsOnly("client");
+          await().until(() -> registry.find("replistore.requests").timer() != null);
+          assertThat(registry.getMeters())
+              .extracting(meter -> meter.getId().getName().substring("replistore.".length()))
+              .containsOnly(
+                  "alarm",
+                  "certificate.remaining",
+                  "changes.pending",
+                  "config.unread",
+                  "healthy",
+                  "job.overdue",
+                  "job.unrepaired",
+                  "queue.claims",
+                  "queue.dead.letters",
+                  "queue.depth",
+                  "queue.oldest.age",
+                  "raft.leader.changes",
+                  "raft.leader.known",
+                  "raft.term",
+                  "reads.waiting",
+                  "ready",
+                  "recipe.events",
+                  "requests",
+                  "requests.histogram",
+                  "revision",
+                  "watchers");
+        });
   }
 }

@@ -112,9 +112,8 @@ class ClientWithoutRaftTest {
                       ReplistoreAutoConfiguration.class,
                       ReplistoreJacksonAutoConfiguration.class,
                       ReplistoreActuatorAutoConfiguration.class));
-      runner.run(
-          context ->
-              assertThat(context).getFailure().hasMessageContaining("io.replistore:store-raft"));
+      runner.run(context ->
+          assertThat(context).getFailure().hasMessageContaining("io.replistore:store-raft"));
       runner
           .withPropertyValues(
               "replistore.mode=client",

@@ -114,13 +114,12 @@ class ConfigSecretsTest {
               "replistore.config.prefix=/c/source/",
               "replistore.gateway.listen=127.0.0.1:0",
               "replistore.gateway.console-config-changes=true")
-          .run(
-              context ->
-                  new Scenario(
-                          context,
-                          context.getBean(ReplicatedStore.class),
-                          HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build())
-                      .run());
+          .run(context ->
+              new Scenario(
+                      context,
+                      context.getBean(ReplicatedStore.class),
+                      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build())
+                  .run());
     }
 
     private void run() throws Exception {
@@ -142,13 +141,11 @@ class ConfigSecretsTest {
             .kv()
             .range(KeyRange.all(), o -> o.atRevision(revision))
             .keyValues()
-            .forEach(
-                one -> {
-                  boolean isProtected =
-                      one.key().utf8().matches("(?s)/c/.*|/coordination-history/config/%2Fc%2F.*");
-                  System.out.println(
-                      one.key().utf8() + "=" + (isProtected ? "" : one.value().utf8()));
-                });
+            .forEach(one -> {
+              boolean isProtected =
+                  one.key().utf8().matches("(?s)/c/.*|/coordination-history/config/%2Fc%2F.*");
+              System.out.println(one.key().utf8() + "=" + (isProtected ? "" : one.value().utf8()));
+            });
       }
     }
 

@@ -77,48 +77,41 @@ class FailingOwnersTest {
   @Test
   void manualClock_runsTheJobAndTheOtherInstanceTakesOver() {
     instance("a", false)
-        .run(
-            a ->
-                instance("b", false)
-                    .run(
-                        b -> {
-                          clock.advance(Duration.ofHours(2));
-                          a.getBean(Hourly.class).settle();
-                          Election election = store.coordination().election("billing");
-                          store
-                              .coordination()
-                              .admin()
-                              .release(
-                                  LockKind.ELECTION,
-                                  "billing",
-                                  election.leader().orElseThrow().token());
-                          clock.advance(Duration.ofHours(1));
+        .run(a ->
+            instance("b", false)
+                .run(b -> {
+                  clock.advance(Duration.ofHours(2));
+                  a.getBean(Hourly.class).settle();
+                  Election election = store.coordination().election("billing");
+                  store
+                      .coordination()
+                      .admin()
+                      .release(
+                          LockKind.ELECTION, "billing", election.leader().orElseThrow().token());
+                  clock.advance(Duration.ofHours(1));
 
-                          assertThat(runs).containsExactly("a1", "a2", "a-1", "b3");
-                        }));
+                  assertThat(runs).containsExactly("a1", "a2", "a-1", "b3");
+                }));
   }
 
   @Test
   void manualClock_storeHasNone_failsTheStart() {
     ReplistoreAutoConfigurationTest.MEMORY
         .withPropertyValues("replistore.job-clock=manual")
-        .run(
-            context ->
-                assertThat(context).getFailure().hasMessageContaining("replistore.job-clock"));
+        .run(context ->
+            assertThat(context).getFailure().hasMessageContaining("replistore.job-clock"));
   }
 
   @Test
   void jobFailsOnOneInstance_moves() {
     instance("a", true)
-        .run(
-            a ->
-                instance("b", false)
-                    .run(
-                        b -> {
-                          clock.advance(Duration.ofHours(5));
+        .run(a ->
+            instance("b", false)
+                .run(b -> {
+                  clock.advance(Duration.ofHours(5));
 
-                          assertThat(runs).containsExactly("a1", "a2", "a3", "b4", "b5");
-                        }));
+                  assertThat(runs).containsExactly("a1", "a2", "a3", "b4", "b5");
+                }));
   }
 
   static class Failing {
@@ -133,20 +126,18 @@ class FailingOwnersTest {
   void jobFailsEverywhere_disturbsTheElectionForOneRound() {
     instance("a", false)
         .withBean(Failing.class)
-        .run(
-            a ->
-                instance("b", false)
-                    .withBean(Failing.class)
-                    .run(
-                        b -> {
-                          clock.advance(Duration.ofMinutes(14));
+        .run(a ->
+            instance("b", false)
+                .withBean(Failing.class)
+                .run(b -> {
+                  clock.advance(Duration.ofMinutes(14));
 
-                          assertThat(granted).containsExactly("a", "b", "a");
-                          assertThat(a.getBean(Jobs.class).problems())
-                              .singleElement()
-                              .asString()
-                              .contains("the bank is down");
-                        }));
+                  assertThat(granted).containsExactly("a", "b", "a");
+                  assertThat(a.getBean(Jobs.class).problems())
+                      .singleElement()
+                      .asString()
+                      .contains("the bank is down");
+                }));
   }
 
   static class Consuming {
@@ -161,34 +152,24 @@ class FailingOwnersTest {
     instance("a", false)
         .withBean(Failing.class)
         .withBean(Consuming.class)
-        .run(
-            a ->
-                instance("b", false)
-                    .run(
-                        b -> {
-                          a.getBean(Consuming.class)
-                              .consume(() -> clock.advance(Duration.ofHours(2)));
-                          clock.advance(Duration.ofHours(1));
+        .run(a ->
+            instance("b", false)
+                .run(b -> {
+                  a.getBean(Consuming.class).consume(() -> clock.advance(Duration.ofHours(2)));
+                  clock.advance(Duration.ofHours(1));
 
-                          assertThat(runs).containsExactly("a1", "a2", "b3");
-                        }));
+                  assertThat(runs).containsExactly("a1", "a2", "b3");
+                }));
   }
 
   @Test
   void plainJobIsScheduledFirst_theApplicationKeepsItsName() {
     store.coordination().schedule("plain", Schedule.every(Duration.ofDays(1)), run -> {});
     instance("a", false)
-        .run(
-            a ->
-                assertThat(
-                        store
-                            .coordination()
-                            .election("billing")
-                            .leader()
-                            .orElseThrow()
-                            .value()
-                            .utf8())
-                    .isEqualTo("local"));
+        .run(a ->
+            assertThat(
+                    store.coordination().election("billing").leader().orElseThrow().value().utf8())
+                .isEqualTo("local"));
   }
 
   @Test
@@ -199,11 +180,10 @@ class FailingOwnersTest {
         };
     on(store)
         .withBean(Hourly.class, () -> new Hourly(() -> {}, throwing))
-        .run(
-            context -> {
-              await().until(() -> store.cluster().localHealth().reason().contains("the broker"));
-              assertThat(context.getBean(LeaderElections.class).isLeader("billing")).isTrue();
-            });
+        .run(context -> {
+          await().until(() -> store.cluster().localHealth().reason().contains("the broker"));
+          assertThat(context.getBean(LeaderElections.class).isLeader("billing")).isTrue();
+        });
     assertThat(store.status().alarms()).isEmpty();
   }
 

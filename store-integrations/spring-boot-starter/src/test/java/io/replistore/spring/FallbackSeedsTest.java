@@ -160,15 +160,14 @@ class FallbackSeedsTest extends StoredPropertiesFixture {
 
   private void check() {
     String alarm = status().rejection().orElse("");
-    stored.forEach(
-        (name, value) -> {
-          if (!value.equals(context.getEnvironment().getProperty(name))) {
-            assertThat(alarm).as("the alarm after %s", trace).contains(name);
-            assertThat(world.failedBeans)
-                .as("the beans that have failed, as %s differs after %s", name, trace)
-                .contains(name.substring(0, name.indexOf('.')));
-          }
-        });
+    stored.forEach((name, value) -> {
+      if (!value.equals(context.getEnvironment().getProperty(name))) {
+        assertThat(alarm).as("the alarm after %s", trace).contains(name);
+        assertThat(world.failedBeans)
+            .as("the beans that have failed, as %s differs after %s", name, trace)
+            .contains(name.substring(0, name.indexOf('.')));
+      }
+    });
     assertThat(store.status().alarms().contains(Alarm.CONFIG_REJECTED)).isEqualTo(!alarm.isEmpty());
   }
 }

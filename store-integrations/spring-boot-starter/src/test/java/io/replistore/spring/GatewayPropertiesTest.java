@@ -58,19 +58,18 @@ class GatewayPropertiesTest {
 
   @Test
   void listen_etcdClientPuts_reachesTheApplicationsStore() {
-    LISTENING.run(
-        context -> {
-          EtcdGateway gateway = context.getBean(EtcdGateway.class);
-          HttpURLConnection put = connect(gateway, "/v3/kv/put");
-          put.setDoOutput(true);
-          put.setRequestProperty("Content-Type", "application/json");
-          put.getOutputStream()
-              .write("{\"key\":\"YQ==\",\"value\":\"MQ==\"}".getBytes(StandardCharsets.UTF_8));
+    LISTENING.run(context -> {
+      EtcdGateway gateway = context.getBean(EtcdGateway.class);
+      HttpURLConnection put = connect(gateway, "/v3/kv/put");
+      put.setDoOutput(true);
+      put.setRequestProperty("Content-Type", "application/json");
+      put.getOutputStream()
+          .write("{\"key\":\"YQ==\",\"value\":\"MQ==\"}".getBytes(StandardCharsets.UTF_8));
 
-          assertThat(put.getResponseCode()).isEqualTo(200);
-          assertThat(context.getBean(ReplicatedStore.class).kv().get("a").utf8()).isEqualTo("1");
-          assertThat(connect(gateway, "/console/").getResponseCode()).isEqualTo(404);
-        });
+      assertThat(put.getResponseCode()).isEqualTo(200);
+      assertThat(context.getBean(ReplicatedStore.class).kv().get("a").utf8()).isEqualTo("1");
+      assertThat(connect(gateway, "/console/").getResponseCode()).isEqualTo(404);
+    });
   }
 
   @ParameterizedTest
@@ -89,11 +88,9 @@ class GatewayPropertiesTest {
   void console_isServed(String property) {
     LISTENING
         .withPropertyValues("replistore.gateway." + property + "=true")
-        .run(
-            context ->
-                assertThat(
-                        connect(context.getBean(EtcdGateway.class), "/console/").getResponseCode())
-                    .isEqualTo(200));
+        .run(context ->
+            assertThat(connect(context.getBean(EtcdGateway.class), "/console/").getResponseCode())
+                .isEqualTo(200));
   }
 
   @Test

@@ -75,14 +75,13 @@ class JobSchedulingTest {
         .withPropertyValues("scheduler=second")
         .withBean("taskScheduler", ThreadPoolTaskScheduler.class, () -> scheduler("first-"))
         .withBean("second", ThreadPoolTaskScheduler.class, () -> scheduler("second-"))
-        .run(
-            context -> {
-              assertThat(context.getBean(ScheduledTaskHolder.class))
-                  .isExactlyInstanceOf(ScheduledAnnotationBeanPostProcessor.class);
-              await().until(() -> runs.contains("second-1 recorded"));
-              context.getBean(Daily.class).run();
-              assertThat(runs).hasSize(2).last().asString().endsWith("direct");
-            });
+        .run(context -> {
+          assertThat(context.getBean(ScheduledTaskHolder.class))
+              .isExactlyInstanceOf(ScheduledAnnotationBeanPostProcessor.class);
+          await().until(() -> runs.contains("second-1 recorded"));
+          context.getBean(Daily.class).run();
+          assertThat(runs).hasSize(2).last().asString().endsWith("direct");
+        });
   }
 
   @Test
@@ -102,14 +101,13 @@ class JobSchedulingTest {
     (isHidden
             ? application.withBean("job", Object.class, Partitioned::new)
             : application.withBean(Partitioned.class))
-        .run(
-            context -> {
-              ScheduledTaskHolder processor = context.getBean(ScheduledTaskHolder.class);
-              assertThat(processor instanceof PartitionScheduling).isEqualTo(!isHidden);
-              assertThat(processor.getScheduledTasks()).hasSize(2);
-              await().until(() -> runs.size() == 3);
-              assertThat(runs).filteredOn(run -> run.endsWith("recorded")).hasSize(2);
-            });
+        .run(context -> {
+          ScheduledTaskHolder processor = context.getBean(ScheduledTaskHolder.class);
+          assertThat(processor instanceof PartitionScheduling).isEqualTo(!isHidden);
+          assertThat(processor.getScheduledTasks()).hasSize(2);
+          await().until(() -> runs.size() == 3);
+          assertThat(runs).filteredOn(run -> run.endsWith("recorded")).hasSize(2);
+        });
   }
 
   @Test
@@ -117,14 +115,13 @@ class JobSchedulingTest {
     application
         .withBean(OnLeaderPlacementTest.Cron.class)
         .withBean(ThreadPoolTaskScheduler.class)
-        .run(
-            context ->
-                assertThat(
-                        context
-                            .getBean(ThreadPoolTaskScheduler.class)
-                            .getScheduledThreadPoolExecutor()
-                            .getPoolSize())
-                    .isOne());
+        .run(context ->
+            assertThat(
+                    context
+                        .getBean(ThreadPoolTaskScheduler.class)
+                        .getScheduledThreadPoolExecutor()
+                        .getPoolSize())
+                .isOne());
   }
 
   @EnableAsync
@@ -152,12 +149,11 @@ class JobSchedulingTest {
     application
         .withBean(Daily.class)
         .withPropertyValues("catch-up=" + value)
-        .run(
-            context ->
-                assertThat(context)
-                    .getFailure()
-                    .hasMessageContaining(
-                        "catchUp = \"" + value + "\", which is not a positive whole number"));
+        .run(context ->
+            assertThat(context)
+                .getFailure()
+                .hasMessageContaining(
+                    "catchUp = \"" + value + "\", which is not a positive whole number"));
   }
 
   static class Unscheduled {

@@ -91,32 +91,31 @@ class LeaderElectionsTest {
     ReplistoreAutoConfigurationTest.RUNNER
         .withBean(ReplicatedStore.class, () -> store)
         .withUserConfiguration(Application.class)
-        .run(
-            context -> {
-              Jobs jobs = context.getBean(Jobs.class);
-              LeaderElections elections = context.getBean(LeaderElections.class);
-              assertThat(elections.isLeader("billing")).isFalse();
-              assertThatThrownBy(() -> elections.guard("billing"))
-                  .isInstanceOf(HoldLostException.class);
-              jobs.bill(); // as the scheduler does
-              assertThat(jobs.runs()).isZero();
+        .run(context -> {
+          Jobs jobs = context.getBean(Jobs.class);
+          LeaderElections elections = context.getBean(LeaderElections.class);
+          assertThat(elections.isLeader("billing")).isFalse();
+          assertThatThrownBy(() -> elections.guard("billing"))
+              .isInstanceOf(HoldLostException.class);
+          jobs.bill(); // as the scheduler does
+          assertThat(jobs.runs()).isZero();
 
-              other.close();
+          other.close();
 
-              await().until(() -> store.kv().get("/billed").exists());
-              // Another thread publishes it, and the job does not wait for that.
-              await().until(() -> !jobs.events().isEmpty());
-              assertThat(jobs.events())
-                  .singleElement()
-                  .isInstanceOfSatisfying(
-                      LeadershipGranted.class,
-                      event -> assertThat(event.leadership().token().value()).isPositive());
+          await().until(() -> store.kv().get("/billed").exists());
+          // Another thread publishes it, and the job does not wait for that.
+          await().until(() -> !jobs.events().isEmpty());
+          assertThat(jobs.events())
+              .singleElement()
+              .isInstanceOfSatisfying(
+                  LeadershipGranted.class,
+                  event -> assertThat(event.leadership().token().value()).isPositive());
 
-              elections.stop();
-              assertThat(jobs.events()).hasSize(2);
-              assertThat(jobs.events().get(1))
-                  .isEqualTo(new LeadershipRevoked("billing", LossReason.CLOSED));
-            });
+          elections.stop();
+          assertThat(jobs.events()).hasSize(2);
+          assertThat(jobs.events().get(1))
+              .isEqualTo(new LeadershipRevoked("billing", LossReason.CLOSED));
+        });
   }
 
   @Test
@@ -204,18 +203,17 @@ class LeaderElectionsTest {
     ReplistoreAutoConfigurationTest.RUNNER
         .withBean(ReplicatedStore.class, () -> store)
         .withBean(CountedReports.class)
-        .run(
-            context -> {
-              CountedReports reports = context.getBean(CountedReports.class);
-              reports.report();
-              assertThat(reports.runs()).isZero();
+        .run(context -> {
+          CountedReports reports = context.getBean(CountedReports.class);
+          reports.report();
+          assertThat(reports.runs()).isZero();
 
-              other.close();
-              LeaderElections elections = context.getBean(LeaderElections.class);
-              await().until(() -> elections.isLeader("reports"));
-              reports.report();
-              assertThat(reports.runs()).isEqualTo(1);
-            });
+          other.close();
+          LeaderElections elections = context.getBean(LeaderElections.class);
+          await().until(() -> elections.isLeader("reports"));
+          reports.report();
+          assertThat(reports.runs()).isEqualTo(1);
+        });
   }
 
   @Test
@@ -223,12 +221,11 @@ class LeaderElectionsTest {
     ReplistoreAutoConfigurationTest.RUNNER
         .withPropertyValues("replistore.enabled=false")
         .withBean(CountedReports.class)
-        .run(
-            context -> {
-              CountedReports reports = context.getBean(CountedReports.class);
-              reports.report();
-              assertThat(reports.runs()).isZero();
-            });
+        .run(context -> {
+          CountedReports reports = context.getBean(CountedReports.class);
+          reports.report();
+          assertThat(reports.runs()).isZero();
+        });
   }
 
   /** The store is a bean of the class that has a job. */
@@ -249,10 +246,8 @@ class LeaderElectionsTest {
         ReplistoreAutoConfigurationTest.RUNNER.withUserConfiguration(StoreWithJob.class);
     runner.run(LeaderElectionsTest::awaitReports);
     runner
-        .withInitializer(
-            context ->
-                context.addBeanFactoryPostProcessor(
-                    new LazyInitializationBeanFactoryPostProcessor()))
+        .withInitializer(context ->
+            context.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor()))
         .run(LeaderElectionsTest::awaitReports);
   }
 
@@ -261,11 +256,10 @@ class LeaderElectionsTest {
     ReplistoreAutoConfigurationTest.MEMORY
         .withBean(
             CountedReports.class, CountedReports::new, definition -> definition.setLazyInit(true))
-        .run(
-            context -> {
-              assertThat(context.getBean(CountedReports.class).runs()).isZero();
-              awaitReports(context);
-            });
+        .run(context -> {
+          assertThat(context.getBean(CountedReports.class).runs()).isZero();
+          awaitReports(context);
+        });
   }
 
   private static void awaitReports(AssertableApplicationContext context) {
@@ -348,24 +342,22 @@ class LeaderElectionsTest {
   void onLeader_methodThatCannotBeOverridden_isRejected(Class<?> job) {
     ReplistoreAutoConfigurationTest.MEMORY
         .withBean(job)
-        .run(
-            context ->
-                assertThat(context)
-                    .getFailure()
-                    .rootCause()
-                    .hasMessageStartingWith("@OnLeader needs a method that a proxy can override"));
+        .run(context ->
+            assertThat(context)
+                .getFailure()
+                .rootCause()
+                .hasMessageStartingWith("@OnLeader needs a method that a proxy can override"));
   }
 
   @Test
   void onLeader_methodWithResult_isRejected() {
     ReplistoreAutoConfigurationTest.MEMORY
         .withUserConfiguration(WithResult.class)
-        .run(
-            context ->
-                assertThat(context)
-                    .getFailure()
-                    .hasRootCauseMessage(
-                        "@OnLeader needs a method that returns void, because it may not run: int"
-                            + " io.replistore.spring.LeaderElectionsTest$WithResult$Job.count()"));
+        .run(context ->
+            assertThat(context)
+                .getFailure()
+                .hasRootCauseMessage(
+                    "@OnLeader needs a method that returns void, because it may not run: int"
+                        + " io.replistore.spring.LeaderElectionsTest$WithResult$Job.count()"));
   }
 }

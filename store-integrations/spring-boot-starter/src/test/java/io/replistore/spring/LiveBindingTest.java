@@ -97,87 +97,80 @@ class LiveBindingTest {
 
   @Test
   void binding_usesConvertersPlaceholdersAndSlashes_andIgnoresWhiteSpace() {
-    runner.run(
-        context -> {
-          ConfigView<Settings> view = view(context, Settings.class);
-          view(context, Settings.class).close();
-          put(context, "db/pool", "7");
-          put(context, "url", " ${region}.example\n");
-          put(context, "fee", "1.50");
-          put(context, "hosts/0", "a");
-          put(context, "paths[/api/v1]", "3");
+    runner.run(context -> {
+      ConfigView<Settings> view = view(context, Settings.class);
+      view(context, Settings.class).close();
+      put(context, "db/pool", "7");
+      put(context, "url", " ${region}.example\n");
+      put(context, "fee", "1.50");
+      put(context, "hosts/0", "a");
+      put(context, "paths[/api/v1]", "3");
 
-          assertThat(view.value())
-              .isEqualTo(
-                  new Settings(
-                      100,
-                      new Db(7),
-                      "eu.example",
-                      new Money(150),
-                      List.of("a"),
-                      Map.of("/api/v1", 3)));
-        });
+      assertThat(view.value())
+          .isEqualTo(
+              new Settings(
+                  100,
+                  new Db(7),
+                  "eu.example",
+                  new Money(150),
+                  List.of("a"),
+                  Map.of("/api/v1", 3)));
+    });
   }
 
   @Test
   void error_namesTheKeyAndTheReason_butNotTheValue() {
-    runner.run(
-        context -> {
-          ConfigView<Settings> view = view(context, Settings.class);
-          put(context, "max-rate", "-5");
-          assertThat(rejection(view))
-              .hasMessageContainingAll("\"/s/max-rate\"", " 1")
-              .hasMessageNotContaining("-5");
-          assertThat(view.value().maxRate()).isEqualTo(100);
+    runner.run(context -> {
+      ConfigView<Settings> view = view(context, Settings.class);
+      put(context, "max-rate", "-5");
+      assertThat(rejection(view))
+          .hasMessageContainingAll("\"/s/max-rate\"", " 1")
+          .hasMessageNotContaining("-5");
+      assertThat(view.value().maxRate()).isEqualTo(100);
 
-          put(context, "db/pool", "7,5");
-          assertThat(rejection(view))
-              .hasMessageContainingAll("\"/s/db/pool\"", "cannot bind to int")
-              .hasMessageNotContaining("7,5");
-          assertThatThrownBy(() -> view.change(edit -> edit.delete("db/pool")))
-              .isInstanceOf(ConfigRejectedException.class)
-              .hasMessageContaining("/s/max-rate");
-        });
+      put(context, "db/pool", "7,5");
+      assertThat(rejection(view))
+          .hasMessageContainingAll("\"/s/db/pool\"", "cannot bind to int")
+          .hasMessageNotContaining("7,5");
+      assertThatThrownBy(() -> view.change(edit -> edit.delete("db/pool")))
+          .isInstanceOf(ConfigRejectedException.class)
+          .hasMessageContaining("/s/max-rate");
+    });
   }
 
   @Test
   void typeThatIsAValidator_validatesItself() {
-    runner.run(
-        context -> {
-          ConfigView<Range> view = view(context, Range.class);
-          put(context, "from", "10");
+    runner.run(context -> {
+      ConfigView<Range> view = view(context, Range.class);
+      put(context, "from", "10");
 
-          assertThat(rejection(view)).hasMessageContainingAll("/s/", "from must not exceed to");
-        });
+      assertThat(rejection(view)).hasMessageContainingAll("/s/", "from must not exceed to");
+    });
   }
 
   @Test
   void rejection_showsInHealthAndAsAMetric_andTheMemberStaysReady() {
-    runner.run(
-        context -> {
-          SimpleMeterRegistry meters = new SimpleMeterRegistry();
-          context.getBean(ReplistoreMetrics.class).bindTo(meters);
-          view(context, Settings.class);
-          put(context, "max-rate", "0");
+    runner.run(context -> {
+      SimpleMeterRegistry meters = new SimpleMeterRegistry();
+      context.getBean(ReplistoreMetrics.class).bindTo(meters);
+      view(context, Settings.class);
+      put(context, "max-rate", "0");
 
-          assertThat(StoreHealth.overall(store).details())
-              .containsEntry("rejectedConfigurations", List.of("/s/"));
-          assertThat(StoreHealth.readiness(store).status()).isEqualTo("UP");
-          await()
-              .until(
-                  () ->
-                      meters.get("replistore.alarm").tag("alarm", "config_rejected").gauge().value()
-                          == 1);
-        });
+      assertThat(StoreHealth.overall(store).details())
+          .containsEntry("rejectedConfigurations", List.of("/s/"));
+      assertThat(StoreHealth.readiness(store).status()).isEqualTo("UP");
+      await()
+          .until(() ->
+              meters.get("replistore.alarm").tag("alarm", "config_rejected").gauge().value() == 1);
+    });
   }
 
   @Test
   void open_nothingValidIsKnown_fails() {
     store.kv().put("/s/max-rate", "0");
-    runner.run(
-        context ->
-            assertThatThrownBy(() -> view(context, Settings.class))
-                .hasMessageContainingAll("/s/max-rate", "replistore.config.fail-fast=false"));
+    runner.run(context ->
+        assertThatThrownBy(() -> view(context, Settings.class))
+            .hasMessageContainingAll("/s/max-rate", "replistore.config.fail-fast=false"));
   }
 
   @Test
@@ -185,22 +178,20 @@ class LiveBindingTest {
     store.kv().put("/s/max-rate", "0");
     runner
         .withPropertyValues("replistore.config.fail-fast=false")
-        .run(
-            context ->
-                assertThatThrownBy(view(context, Settings.class)::value)
-                    .isInstanceOf(UnavailableException.class));
+        .run(context ->
+            assertThatThrownBy(view(context, Settings.class)::value)
+                .isInstanceOf(UnavailableException.class));
   }
 
   @Test
   void open_requiredValueNotStoredYet_succeedsSoThatItCanBePut() {
-    runner.run(
-        context -> {
-          ConfigView<Required> view = view(context, Required.class);
-          assertThatThrownBy(view::value).hasMessageContainingAll("no values", "name");
+    runner.run(context -> {
+      ConfigView<Required> view = view(context, Required.class);
+      assertThatThrownBy(view::value).hasMessageContainingAll("no values", "name");
 
-          put(context, "name", "a");
-          assertThat(view.value().name()).isEqualTo("a");
-        });
+      put(context, "name", "a");
+      assertThat(view.value().name()).isEqualTo("a");
+    });
   }
 
   @Test

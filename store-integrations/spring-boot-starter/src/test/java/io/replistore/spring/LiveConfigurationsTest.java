@@ -39,22 +39,21 @@ class LiveConfigurationsTest {
   void bean_changeInTheStore_isSeen() {
     ReplistoreAutoConfigurationTest.MEMORY
         .withUserConfiguration(Application.class)
-        .run(
-            context -> {
-              Limits limits = context.getBean(Limits.class);
-              ReplicatedStore store = context.getBean(ReplicatedStore.class);
-              assertThat(limits.rate()).isEqualTo(100);
-              Set<Limits> all = Set.of(limits);
+        .run(context -> {
+          Limits limits = context.getBean(Limits.class);
+          ReplicatedStore store = context.getBean(ReplicatedStore.class);
+          assertThat(limits.rate()).isEqualTo(100);
+          Set<Limits> all = Set.of(limits);
 
-              store.kv().put("/config/limits/rate", "200");
-              store.kv().put("/config/limits/max-wait", "1m");
+          store.kv().put("/config/limits/rate", "200");
+          store.kv().put("/config/limits/max-wait", "1m");
 
-              await().until(() -> limits.rate() == 200);
-              await().until(() -> limits.maxWait().equals(Duration.ofMinutes(1)));
-              assertThat(all.contains(limits)).as("still the same object").isTrue();
-              store.kv().put("/config/limits/rate", "many");
-              await().until(() -> context.getBean(ConfigView.class).rejected().isPresent());
-              assertThat(limits.rate()).isEqualTo(200);
-            });
+          await().until(() -> limits.rate() == 200);
+          await().until(() -> limits.maxWait().equals(Duration.ofMinutes(1)));
+          assertThat(all.contains(limits)).as("still the same object").isTrue();
+          store.kv().put("/config/limits/rate", "many");
+          await().until(() -> context.getBean(ConfigView.class).rejected().isPresent());
+          assertThat(limits.rate()).isEqualTo(200);
+        });
   }
 }

@@ -264,17 +264,14 @@ class ObservedStartTest extends StoredPropertiesFixture {
       cluster.network().isolate(member);
       await()
           .ignoreExceptions()
-          .until(
-              () ->
-                  cluster.leaderOtherThan(member).store().kv().put("/app/report/title", "new")
-                      != null);
+          .until(() ->
+              cluster.leaderOtherThan(member).store().kv().put("/app/report/title", "new") != null);
 
       var starting =
           CompletableFuture.supplyAsync(() -> application(member.store(), Report.class).run());
       await()
-          .until(
-              () ->
-                  member.store().coordination().admin().configurations(o -> o).items().size() == 1);
+          .until(() ->
+              member.store().coordination().admin().configurations(o -> o).items().size() == 1);
       cluster.network().heal();
       try (var context = starting.join()) {
         assertThat(context.getBean(Report.class).title()).isEqualTo("new");
@@ -292,10 +289,8 @@ class ObservedStartTest extends StoredPropertiesFixture {
       cluster.network().isolate(member);
       await()
           .ignoreExceptions()
-          .until(
-              () ->
-                  cluster.leaderOtherThan(member).store().kv().put("/app/report/title", "new")
-                      != null);
+          .until(() ->
+              cluster.leaderOtherThan(member).store().kv().put("/app/report/title", "new") != null);
 
       try (var context = application(own, Report.class).run("--replistore.request-timeout=10ms")) {
         assertThat(context.getBean(Report.class).title()).isEqualTo("old");

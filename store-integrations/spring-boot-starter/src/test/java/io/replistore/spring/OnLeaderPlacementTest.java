@@ -122,33 +122,29 @@ class OnLeaderPlacementTest {
         byCron
             ? clustered(Cron.class, Listener.class, Scheduling.class).withPropertyValues("cron=-")
             : clustered(Cron.class, Listener.class);
-    disabled.run(
-        first -> {
-          for (int i = 0; i < 20; i++) {
+    disabled.run(first -> {
+      for (int i = 0; i < 20; i++) {
+        first.getBean(Cron.class).job();
+      }
+      assertThat(runs).hasSize(20);
+      clustered(Cron.class, Scheduling.class)
+          .run(second -> {
+            await().until(() -> second.getBean(LeaderElections.class).isLeader("default"));
             first.getBean(Cron.class).job();
-          }
-          assertThat(runs).hasSize(20);
-          clustered(Cron.class, Scheduling.class)
-              .run(
-                  second -> {
-                    await().until(() -> second.getBean(LeaderElections.class).isLeader("default"));
-                    first.getBean(Cron.class).job();
-                    runSchedules(second);
-                    assertThat(runs).hasSize(21);
-                    assertThat(events).isEmpty();
-                  });
-        });
+            runSchedules(second);
+            assertThat(runs).hasSize(21);
+            assertThat(events).isEmpty();
+          });
+    });
   }
 
   @Test
   void beanInitializedWithoutAName_isProxied() {
     single(Scheduling.class)
-        .run(
-            context -> {
-              Object job =
-                  context.getAutowireCapableBeanFactory().initializeBean(new Needed(), null);
-              assertThat(AopUtils.isAopProxy(job)).isTrue();
-            });
+        .run(context -> {
+          Object job = context.getAutowireCapableBeanFactory().initializeBean(new Needed(), null);
+          assertThat(AopUtils.isAopProxy(job)).isTrue();
+        });
   }
 
   static class AfterSingletons implements SmartInitializingSingleton {
@@ -168,11 +164,10 @@ class OnLeaderPlacementTest {
   @Test
   void calledBeforeTheListenersExist_runsAndPublishesTheGrantLater() {
     clustered(Cron.class, CallerDuringInit.class, Listener.class, Scheduling.class)
-        .run(
-            context -> {
-              assertThat(runs).hasSize(1);
-              await().until(() -> events.size() == 1);
-            });
+        .run(context -> {
+          assertThat(runs).hasSize(1);
+          await().until(() -> events.size() == 1);
+        });
   }
 
   static class Needed {
@@ -200,12 +195,11 @@ class OnLeaderPlacementTest {
   @ValueSource(classes = {AfterSingletons.class, NeededByProcessor.class})
   void calledDuringTheStart_runsOnTheFirstInstanceOnly(Class<?> bean) {
     clustered(bean)
-        .run(
-            first -> {
-              assertThat(runs).hasSize(1);
-              clustered(bean).run(second -> assertThat(second).hasNotFailed());
-              assertThat(runs).hasSize(1);
-            });
+        .run(first -> {
+          assertThat(runs).hasSize(1);
+          clustered(bean).run(second -> assertThat(second).hasNotFailed());
+          assertThat(runs).hasSize(1);
+        });
   }
 
   static class InCycle extends Cron {
@@ -247,18 +241,16 @@ class OnLeaderPlacementTest {
         clustered(InCycle.class, Partner.class, Scheduling.class).withAllowCircularReferences(true);
     ApplicationContextRunner instance =
         isAdvised ? plain.withUserConfiguration(Advice.class) : plain;
-    instance.run(
-        first -> {
-          assertThat(first.getBean(Partner.class).job).isSameAs(first.getBean(InCycle.class));
-          runSchedules(first);
-          instance.run(
-              second -> {
-                runSchedules(second);
-                second.getBean(Partner.class).job.job();
-              });
-          assertThat(runs).hasSize(1);
-          assertThat(events).hasSize(isAdvised ? 1 : 0);
-        });
+    instance.run(first -> {
+      assertThat(first.getBean(Partner.class).job).isSameAs(first.getBean(InCycle.class));
+      runSchedules(first);
+      instance.run(second -> {
+        runSchedules(second);
+        second.getBean(Partner.class).job.job();
+      });
+      assertThat(runs).hasSize(1);
+      assertThat(events).hasSize(isAdvised ? 1 : 0);
+    });
   }
 
   static class Initializing implements InitializingBean {

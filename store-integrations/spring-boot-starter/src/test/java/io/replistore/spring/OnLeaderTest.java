@@ -96,14 +96,12 @@ class OnLeaderTest {
   /** Starts a run that does {@code then} once {@link #mayReturn} completes, whatever happens. */
   private CompletableFuture<Void> startStubborn(Job job, Runnable then) throws Exception {
     CompletableFuture<Void> run =
-        OwnThread.run(
-            () ->
-                job.run(
-                    () -> {
-                      started.countDown();
-                      mayReturn.join();
-                      then.run();
-                    }));
+        OwnThread.run(() ->
+            job.run(() -> {
+              started.countDown();
+              mayReturn.join();
+              then.run();
+            }));
     started.await();
     return run;
   }
@@ -112,61 +110,57 @@ class OnLeaderTest {
   private CompletableFuture<Boolean> startInterruptible(Job job, Consumer<Job> onInterrupt)
       throws Exception {
     CompletableFuture<Boolean> run =
-        OwnThread.call(
-            () -> {
-              job.run(
-                  () -> {
-                    try {
-                      started.countDown();
-                      new CountDownLatch(1).await();
-                    } catch (InterruptedException e) {
-                      onInterrupt.accept(job);
-                      Thread.currentThread().interrupt();
-                    }
-                  });
-              return Thread.interrupted();
-            });
+        OwnThread.call(() -> {
+          job.run(() -> {
+            try {
+              started.countDown();
+              new CountDownLatch(1).await();
+            } catch (InterruptedException e) {
+              onInterrupt.accept(job);
+              Thread.currentThread().interrupt();
+            }
+          });
+          return Thread.interrupted();
+        });
     started.await();
     return run;
   }
 
   @Test
   void stop_jobIsRunning_startsNoNewRunAndResignsAfterIt() {
-    run(
-        (job, elections, context) -> {
-          CompletableFuture<Void> run = startStubborn(job, () -> job.run(runs::incrementAndGet));
-          AtomicBoolean stopped = new AtomicBoolean();
+    run((job, elections, context) -> {
+      CompletableFuture<Void> run = startStubborn(job, () -> job.run(runs::incrementAndGet));
+      AtomicBoolean stopped = new AtomicBoolean();
 
-          elections.stop(() -> stopped.set(true));
+      elections.stop(() -> stopped.set(true));
 
-          job.run(runs::incrementAndGet);
-          assertThat(runs).hasValue(0);
-          assertThat(stopped).isFalse();
-          assertThat(leader()).isPresent();
-          assertThat(elections.isLeader("eu-billing")).isTrue();
+      job.run(runs::incrementAndGet);
+      assertThat(runs).hasValue(0);
+      assertThat(stopped).isFalse();
+      assertThat(leader()).isPresent();
+      assertThat(elections.isLeader("eu-billing")).isTrue();
 
-          mayReturn.complete(null);
-          run.join();
-          await().untilTrue(stopped);
-          assertThat(runs).as("nested runs").hasValue(1);
-          assertThat(leader()).isEmpty();
-        });
+      mayReturn.complete(null);
+      run.join();
+      await().untilTrue(stopped);
+      assertThat(runs).as("nested runs").hasValue(1);
+      assertThat(leader()).isEmpty();
+    });
   }
 
   @Test
   void destroy_jobOutlastedTheShutdownPhase_interruptsItBeforeResigning() {
-    run(
-        (job, elections, context) -> {
-          AtomicBoolean stillLed = new AtomicBoolean();
-          var run = startInterruptible(job, j -> stillLed.set(leader().isPresent()));
-          elections.stop(() -> {});
+    run((job, elections, context) -> {
+      AtomicBoolean stillLed = new AtomicBoolean();
+      var run = startInterruptible(job, j -> stillLed.set(leader().isPresent()));
+      elections.stop(() -> {});
 
-          elections.destroy();
+      elections.destroy();
 
-          run.join();
-          assertThat(stillLed).isTrue();
-          assertThat(leader()).isEmpty();
-        });
+      run.join();
+      assertThat(stillLed).isTrue();
+      assertThat(leader()).isEmpty();
+    });
   }
 
   private static void setPhaseTimeout(ConfigurableApplicationContext context, Duration timeout) {
@@ -175,111 +169,102 @@ class OnLeaderTest {
 
   @Test
   void shutdown_jobOutlastsOnePhase_isInterruptedBeforeTheSchedulerStopsAndKeepsTheLeadership() {
-    run(
-        (job, elections, context) -> {
-          setPhaseTimeout(context, Duration.ofMillis(10));
-          AtomicBoolean interrupted = new AtomicBoolean();
-          var run =
-              startInterruptible(
-                  job,
-                  j -> {
-                    interrupted.set(true);
-                    mayReturn.join();
-                  });
+    run((job, elections, context) -> {
+      setPhaseTimeout(context, Duration.ofMillis(10));
+      AtomicBoolean interrupted = new AtomicBoolean();
+      var run =
+          startInterruptible(
+              job,
+              j -> {
+                interrupted.set(true);
+                mayReturn.join();
+              });
 
-          context.stop(); // runs the shutdown phases, but destroys no bean
+      context.stop(); // runs the shutdown phases, but destroys no bean
 
-          await().untilTrue(interrupted);
-          assertThat(context.getBean(OverdueRunInterrupter.class).getPhase())
-              .isGreaterThan(new ThreadPoolTaskScheduler().getPhase());
-          assertThat(leader()).isPresent();
-          mayReturn.complete(null);
-          run.join();
-          await().until(() -> leader().isEmpty());
-        });
+      await().untilTrue(interrupted);
+      assertThat(context.getBean(OverdueRunInterrupter.class).getPhase())
+          .isGreaterThan(new ThreadPoolTaskScheduler().getPhase());
+      assertThat(leader()).isPresent();
+      mayReturn.complete(null);
+      run.join();
+      await().until(() -> leader().isEmpty());
+    });
   }
 
   @Test
   void shutdown_jobReturnsWithinThePhase_isNotInterrupted() {
-    run(
-        (job, elections, context) -> {
-          setPhaseTimeout(context, Duration.ofDays(1));
-          AtomicBoolean interrupted = new AtomicBoolean(true);
-          var run = startStubborn(job, () -> interrupted.set(Thread.interrupted()));
+    run((job, elections, context) -> {
+      setPhaseTimeout(context, Duration.ofDays(1));
+      AtomicBoolean interrupted = new AtomicBoolean(true);
+      var run = startStubborn(job, () -> interrupted.set(Thread.interrupted()));
 
-          var stop = OwnThread.run(context::stop);
-          await().until(() -> !elections.isRunning());
-          mayReturn.complete(null);
+      var stop = OwnThread.run(context::stop);
+      await().until(() -> !elections.isRunning());
+      mayReturn.complete(null);
 
-          run.join();
-          stop.join();
-          assertThat(interrupted).isFalse();
-        });
+      run.join();
+      stop.join();
+      assertThat(interrupted).isFalse();
+    });
   }
 
   @Test
   void run_otherContextOnTheSameStoreLeads_isSkippedWithoutWaiting() {
-    run(
-        (first, firstElections, firstContext) -> {
-          await().until(() -> firstElections.isLeader("eu-billing"));
-          run(
-              (second, secondElections, secondContext) -> {
-                Thread due = new Thread(() -> second.run(runs::incrementAndGet));
-                due.start();
-                await().until(() -> !due.isAlive() || due.getState() == Thread.State.TIMED_WAITING);
-                assertThat(due.isAlive()).isFalse();
-                assertThat(runs).hasValue(0);
-              });
-        });
-    run(
-        (job, elections, context) ->
-            assertThat(leader().orElseThrow().value().utf8()).as("reused name").isEqualTo("local"));
+    run((first, firstElections, firstContext) -> {
+      await().until(() -> firstElections.isLeader("eu-billing"));
+      run((second, secondElections, secondContext) -> {
+        Thread due = new Thread(() -> second.run(runs::incrementAndGet));
+        due.start();
+        await().until(() -> !due.isAlive() || due.getState() == Thread.State.TIMED_WAITING);
+        assertThat(due.isAlive()).isFalse();
+        assertThat(runs).hasValue(0);
+      });
+    });
+    run((job, elections, context) ->
+        assertThat(leader().orElseThrow().value().utf8()).as("reused name").isEqualTo("local"));
   }
 
   @Test
   void close_calledByTheJob_doesNotWaitForItself() {
-    run(
-        (job, elections, context) -> {
-          job.run(
-              () -> {
-                elections.stop(runs::incrementAndGet);
-                assertThat(runs).hasValue(1);
-                context.close();
-                assertThat(Thread.interrupted()).isFalse();
-              });
-          assertThat(runs).hasValue(1);
-          assertThat(leader()).isEmpty();
-        });
+    run((job, elections, context) -> {
+      job.run(() -> {
+        elections.stop(runs::incrementAndGet);
+        assertThat(runs).hasValue(1);
+        context.close();
+        assertThat(Thread.interrupted()).isFalse();
+      });
+      assertThat(runs).hasValue(1);
+      assertThat(leader()).isEmpty();
+    });
   }
 
   @Test
   void leadershipIsLost_interruptsTheJobButNotItsCaller() {
-    run(
-        (job, elections, context) -> {
-          var run = startInterruptible(job, j -> runs.incrementAndGet());
+    run((job, elections, context) -> {
+      var run = startInterruptible(job, j -> runs.incrementAndGet());
 
-          depose();
+      depose();
 
-          assertThat(run.join()).isFalse();
-          assertThat(runs).hasValue(1);
-        });
+      assertThat(run.join()).isFalse();
+      assertThat(runs).hasValue(1);
+    });
   }
 
   @Test
   void leadershipIsLostAndWonAgain_earlierRunGetsNoGuard() {
-    run(
-        (job, elections, context) -> {
-          AtomicBoolean leads = new AtomicBoolean(true);
-          var run = startStubborn(job, () -> leads.set(elections.isLeader("eu-billing")));
+    run((job, elections, context) -> {
+      AtomicBoolean leads = new AtomicBoolean(true);
+      var run = startStubborn(job, () -> leads.set(elections.isLeader("eu-billing")));
 
-          depose();
-          clock.advance(Duration.ofSeconds(1));
-          await().until(() -> elections.isLeader("eu-billing"));
-          mayReturn.complete(null);
+      depose();
+      clock.advance(Duration.ofSeconds(1));
+      await().until(() -> elections.isLeader("eu-billing"));
+      mayReturn.complete(null);
 
-          run.join();
-          assertThat(leads).isFalse();
-        });
+      run.join();
+      assertThat(leads).isFalse();
+    });
   }
 
   /** The key of this member's previous process, which was killed while it led. */
@@ -299,27 +284,25 @@ class OnLeaderTest {
   @Test
   void run_electionIsUndecided_waitsAndRunsWhenItIsWon() {
     leaveStaleLeader(store.cluster().self().name());
-    run(
-        (job, elections, context) -> {
-          Thread due = startWaiting(job);
-          clock.advance(Duration.ofSeconds(16));
-          due.join();
-          assertThat(runs).hasValue(1);
-        });
+    run((job, elections, context) -> {
+      Thread due = startWaiting(job);
+      clock.advance(Duration.ofSeconds(16));
+      due.join();
+      assertThat(runs).hasValue(1);
+    });
   }
 
   /** On JDK 21, waiting on a monitor or inside one pins the carrier of a virtual thread. */
   @Test
   void run_waitsForTheElection_usesNoMonitor() {
     leaveStaleLeader(store.cluster().self().name());
-    run(
-        (job, elections, context) -> {
-          long[] id = {startWaiting(job).getId()};
-          var waiter = ManagementFactory.getThreadMXBean().getThreadInfo(id, true, false)[0];
+    run((job, elections, context) -> {
+      long[] id = {startWaiting(job).getId()};
+      var waiter = ManagementFactory.getThreadMXBean().getThreadInfo(id, true, false)[0];
 
-          assertThat(waiter.getLockedMonitors()).isEmpty();
-          assertThat(waiter.getStackTrace()[0].getMethodName()).isEqualTo("park");
-        });
+      assertThat(waiter.getLockedMonitors()).isEmpty();
+      assertThat(waiter.getStackTrace()[0].getMethodName()).isEqualTo("park");
+    });
   }
 
   static class Rare {
@@ -344,34 +327,32 @@ class OnLeaderTest {
         .withBean(ScheduledAnnotationBeanPostProcessor.class)
         .withBean(ThreadPoolTaskScheduler.class)
         .withBean(Rare.class, () -> new Rare(runs::incrementAndGet))
-        .run(
-            context -> {
-              assertThat(
-                      context
-                          .getBean(ThreadPoolTaskScheduler.class)
-                          .submit(runs::get)
-                          .get(10, TimeUnit.SECONDS))
-                  .isZero();
+        .run(context -> {
+          assertThat(
+                  context
+                      .getBean(ThreadPoolTaskScheduler.class)
+                      .submit(runs::get)
+                      .get(10, TimeUnit.SECONDS))
+              .isZero();
 
-              clock.advance(Duration.ofSeconds(16));
+          clock.advance(Duration.ofSeconds(16));
 
-              await().until(() -> runs.get() == 1);
-            });
+          await().until(() -> runs.get() == 1);
+        });
   }
 
   @Test
   void run_waitsForTheElection_endsOnInterruptAndOnStop() {
     leaveStaleLeader(store.cluster().self().name());
-    run(
-        (job, elections, context) -> {
-          Thread interrupted = startWaiting(job);
-          interrupted.interrupt();
-          interrupted.join();
-          Thread stopped = startWaiting(job);
-          elections.stop();
-          stopped.join();
-          assertThat(runs).hasValue(0);
-        });
+    run((job, elections, context) -> {
+      Thread interrupted = startWaiting(job);
+      interrupted.interrupt();
+      interrupted.join();
+      Thread stopped = startWaiting(job);
+      elections.stop();
+      stopped.join();
+      assertThat(runs).hasValue(0);
+    });
   }
 
   @ParameterizedTest
@@ -380,9 +361,8 @@ class OnLeaderTest {
       throws Throwable {
     leaveStaleLeader(leader);
     JobRegistry registry =
-        new JobRegistry(
-            () ->
-                new JobHost(JobSites.of(part), JobThreads.system(), ElectionEvents.NONE, waitMax));
+        new JobRegistry(() ->
+            new JobHost(JobSites.of(part), JobThreads.system(), ElectionEvents.NONE, waitMax));
 
     registry
         .of(JobScope.election("eu-billing"))

@@ -107,11 +107,10 @@ class OnPartitionsTest {
         .withBean(
             Job.class,
             () ->
-                new Job(
-                    partition -> {
-                      calls.add(partition.number());
-                      work.accept(partition);
-                    }));
+                new Job(partition -> {
+                  calls.add(partition.number());
+                  work.accept(partition);
+                }));
   }
 
   private static void runAll(ApplicationContext context) {
@@ -153,20 +152,17 @@ class OnPartitionsTest {
           .withBean(
               SchedulingConfigurer.class, () -> tasks -> tasks.setObservationRegistry(observations))
           .withUserConfiguration(Scheduling.class, Outbox.class)
-          .run(
-              context -> {
-                assertThat(context).hasNotFailed();
-                await()
-                    .until(
-                        () ->
-                            meters
-                                    .find("tasks.scheduled.execution")
-                                    .tags("code.function", "drain", "outcome", "SUCCESS")
-                                    .timer()
-                                != null);
-                assertThat(concurrent.kv().range(KeyRange.prefix("/drained/")).keyValues())
-                    .hasSize(64);
-              });
+          .run(context -> {
+            assertThat(context).hasNotFailed();
+            await()
+                .until(() ->
+                    meters
+                            .find("tasks.scheduled.execution")
+                            .tags("code.function", "drain", "outcome", "SUCCESS")
+                            .timer()
+                        != null);
+            assertThat(concurrent.kv().range(KeyRange.prefix("/drained/")).keyValues()).hasSize(64);
+          });
     }
   }
 
@@ -174,12 +170,11 @@ class OnPartitionsTest {
   void schedule_isDisabled_doesNotJoin() {
     empty()
         .withBean(Outbox.class)
-        .run(
-            context -> {
-              context.getBean(Outbox.class).drain(null);
+        .run(context -> {
+          context.getBean(Outbox.class).drain(null);
 
-              assertThat(part.kv().range(KeyRange.prefix("/")).keyValues()).isEmpty();
-            });
+          assertThat(part.kv().range(KeyRange.prefix("/")).keyValues()).isEmpty();
+        });
   }
 
   @Test
@@ -206,20 +201,18 @@ class OnPartitionsTest {
   @Test
   void run_twoInstances_sharePartitionsAndTheSurvivorTakesAll() {
     application()
-        .run(
-            first -> {
-              application()
-                  .run(
-                      second -> {
-                        runAll(first);
-                        assertThat(calls).containsExactly(0, 1);
-                        runAll(second);
-                        assertThat(calls).containsExactly(0, 1, 2, 3);
-                      });
-              calls.clear();
-              runAll(first);
-              assertThat(calls).containsExactly(0, 1, 2, 3);
-            });
+        .run(first -> {
+          application()
+              .run(second -> {
+                runAll(first);
+                assertThat(calls).containsExactly(0, 1);
+                runAll(second);
+                assertThat(calls).containsExactly(0, 1, 2, 3);
+              });
+          calls.clear();
+          runAll(first);
+          assertThat(calls).containsExactly(0, 1, 2, 3);
+        });
   }
 
   @Test
@@ -231,11 +224,10 @@ class OnPartitionsTest {
           }
         };
     application()
-        .run(
-            context ->
-                assertThatThrownBy(() -> runAll(context))
-                    .hasMessage("failed 0")
-                    .hasSuppressedException(new IllegalStateException("failed 2")));
+        .run(context ->
+            assertThatThrownBy(() -> runAll(context))
+                .hasMessage("failed 0")
+                .hasSuppressedException(new IllegalStateException("failed 2")));
 
     assertThat(calls).containsExactly(0, 1, 2, 3);
   }
@@ -243,88 +235,82 @@ class OnPartitionsTest {
   @Test
   void rebalance_callIsRunning_handsOverAfterItAndStartsNoOther() {
     application()
-        .run(
-            first -> {
-              AtomicBoolean committed = new AtomicBoolean();
-              var run =
-                  blockIn(
-                      2,
-                      first,
-                      held ->
-                          committed.set(
-                              part.txn()
-                                  .when(held.guard())
-                                  .then(Op.put("/k", "v"))
-                                  .commit()
-                                  .succeeded()));
-              String self = owners().get(0);
-              application()
-                  .run(
-                      second -> {
-                        for (int i = 0; i < 60; i++) {
-                          clock.advance(
-                              Duration.ofSeconds(1)); // beyond the recipe's default timeout
-                        }
-                        assertThat(owners()).containsEntry(2, self).containsEntry(3, self + "#2");
-                        assertThat(endpoint(first)).containsEntry("handingOver", List.of(2));
-                        calls.clear();
-                        runAll(first);
-                        first.getBean(Job.class).run(started.join());
-                        assertThat(calls).containsExactly(0, 1);
+        .run(first -> {
+          AtomicBoolean committed = new AtomicBoolean();
+          var run =
+              blockIn(
+                  2,
+                  first,
+                  held ->
+                      committed.set(
+                          part.txn()
+                              .when(held.guard())
+                              .then(Op.put("/k", "v"))
+                              .commit()
+                              .succeeded()));
+          String self = owners().get(0);
+          application()
+              .run(second -> {
+                for (int i = 0; i < 60; i++) {
+                  clock.advance(Duration.ofSeconds(1)); // beyond the recipe's default timeout
+                }
+                assertThat(owners()).containsEntry(2, self).containsEntry(3, self + "#2");
+                assertThat(endpoint(first)).containsEntry("handingOver", List.of(2));
+                calls.clear();
+                runAll(first);
+                first.getBean(Job.class).run(started.join());
+                assertThat(calls).containsExactly(0, 1);
 
-                        mayReturn.complete(null);
-                        run.join();
+                mayReturn.complete(null);
+                run.join();
 
-                        assertThat(committed).isTrue();
-                        assertThat(calls).containsExactly(0, 1);
-                        await().until(() -> (self + "#2").equals(owners().get(2)));
-                      });
-            });
+                assertThat(committed).isTrue();
+                assertThat(calls).containsExactly(0, 1);
+                await().until(() -> (self + "#2").equals(owners().get(2)));
+              });
+        });
   }
 
   @Test
   void stop_callIsRunning_keepsOnlyItsPartitionUntilItReturns() {
     application()
-        .run(
-            context -> {
-              var run = blockIn(1, context, context.getBean(Job.class)::run);
-              AtomicBoolean stopped = new AtomicBoolean();
+        .run(context -> {
+          var run = blockIn(1, context, context.getBean(Job.class)::run);
+          AtomicBoolean stopped = new AtomicBoolean();
 
-              context.getBean(JobLifecycle.class).stop(() -> stopped.set(true));
+          context.getBean(JobLifecycle.class).stop(() -> stopped.set(true));
 
-              runAll(context);
-              assertThat(owners()).containsOnlyKeys(1);
-              assertThat(stopped).isFalse();
-              mayReturn.complete(null);
-              run.join();
-              await().untilTrue(stopped);
-              assertThat(calls).as("with the nested call").containsExactly(0, 1, 1);
-              assertThat(owners()).isEmpty();
-            });
+          runAll(context);
+          assertThat(owners()).containsOnlyKeys(1);
+          assertThat(stopped).isFalse();
+          mayReturn.complete(null);
+          run.join();
+          await().untilTrue(stopped);
+          assertThat(calls).as("with the nested call").containsExactly(0, 1, 1);
+          assertThat(owners()).isEmpty();
+        });
   }
 
   @Test
   void shutdown_callOutlastsThePhase_isInterruptedAndKeepsItsPartition() {
     application()
-        .run(
-            context -> {
-              context.getBean(DefaultLifecycleProcessor.class).setTimeoutPerShutdownPhase(10);
-              AtomicBoolean interrupted = new AtomicBoolean();
-              var run =
-                  blockIn(
-                      0, context, held -> interrupted.set(Thread.currentThread().isInterrupted()));
+        .run(context -> {
+          context.getBean(DefaultLifecycleProcessor.class).setTimeoutPerShutdownPhase(10);
+          AtomicBoolean interrupted = new AtomicBoolean();
+          var run =
+              blockIn(0, context, held -> interrupted.set(Thread.currentThread().isInterrupted()));
 
-              context.stop();
+          context.stop();
 
-              assertThat(owners()).containsOnlyKeys(0);
-              mayReturn.complete(null);
-              run.join();
-              assertThat(interrupted).isTrue();
-              await().until(() -> owners().isEmpty());
+          assertThat(owners()).containsOnlyKeys(0);
+          mayReturn.complete(null);
+          run.join();
+          assertThat(interrupted).isTrue();
+          await().until(() -> owners().isEmpty());
 
-              context.start();
-              assertThat(owners()).hasSize(4);
-            });
+          context.start();
+          assertThat(owners()).hasSize(4);
+        });
   }
 
   @Test
@@ -346,33 +332,31 @@ class OnPartitionsTest {
   @Test
   void actuator_otherCount_isDegradedWithTheReasonUntilTheOthersLeave() {
     application()
-        .run(
-            first ->
-                empty()
-                    .withBean(OtherCount.class)
-                    .run(
-                        second -> {
-                          assertThat(health(first, "getStatus")).hasToString("UP");
-                          assertThat(endpoint(first))
-                              .containsEntry("numbers", List.of(0, 1, 2, 3))
-                              .containsEntry("owners", Map.of(owners().get(0), 4));
-                          assertThat(gauges(first)).containsExactly(4, 0, 0);
+        .run(first ->
+            empty()
+                .withBean(OtherCount.class)
+                .run(second -> {
+                  assertThat(health(first, "getStatus")).hasToString("UP");
+                  assertThat(endpoint(first))
+                      .containsEntry("numbers", List.of(0, 1, 2, 3))
+                      .containsEntry("owners", Map.of(owners().get(0), 4));
+                  assertThat(gauges(first)).containsExactly(4, 0, 0);
 
-                          second.getBean(OtherCount.class).run(null); // does not wait
-                          assertThat(health(second, "getStatus")).hasToString("DEGRADED");
-                          assertThat(health(second, "getDetails"))
-                              .asString()
-                              .contains("has 4 partitions, not 2");
-                          assertThat(endpoint(second).get("rejection"))
-                              .asString()
-                              .contains("has 4 partitions");
-                          assertThat(gauges(second)).containsExactly(0, 2, 1);
+                  second.getBean(OtherCount.class).run(null); // does not wait
+                  assertThat(health(second, "getStatus")).hasToString("DEGRADED");
+                  assertThat(health(second, "getDetails"))
+                      .asString()
+                      .contains("has 4 partitions, not 2");
+                  assertThat(endpoint(second).get("rejection"))
+                      .asString()
+                      .contains("has 4 partitions");
+                  assertThat(gauges(second)).containsExactly(0, 2, 1);
 
-                          first.close();
+                  first.close();
 
-                          assertThat(health(second, "getStatus")).hasToString("UP");
-                          assertThat(gauges(second)).containsExactly(2, 0, 0);
-                        }));
+                  assertThat(health(second, "getStatus")).hasToString("UP");
+                  assertThat(gauges(second)).containsExactly(2, 0, 0);
+                }));
   }
 
   /** By reflection, because the types differ between Spring Boot 3 and 4. */
@@ -392,12 +376,11 @@ class OnPartitionsTest {
     MeterRegistry meters = new SimpleMeterRegistry();
     context.getBean(JobMeters.class).bindTo(meters);
     return Stream.of("owned", "unowned", "rejected")
-        .map(
-            name ->
-                meters
-                    .get("replistore.partitions." + name)
-                    .tags("group", "eu-outbox", "member", "local")
-                    .gauge())
+        .map(name ->
+            meters
+                .get("replistore.partitions." + name)
+                .tags("group", "eu-outbox", "member", "local")
+                .gauge())
         .map(gauge -> (int) gauge.value())
         .toList();
   }

@@ -398,9 +398,8 @@ class PropertiesTest {
             "replistore.voters=3",
             "replistore.peers=",
             "replistore.registration.service=")
-        .run(
-            context ->
-                assertThat(context).hasNotFailed().doesNotHaveBean(InstanceRegistration.class));
+        .run(context ->
+            assertThat(context).hasNotFailed().doesNotHaveBean(InstanceRegistration.class));
   }
 
   @Test

@@ -45,40 +45,37 @@ class QueriedMetersTest {
   void everyQuery_matchesTheMeters() {
     ReplistoreAutoConfigurationTest.MEMORY
         .withBean(Outbox.class)
-        .run(
-            context -> {
-              context
-                  .getBeansOfType(MeterBinder.class)
-                  .values()
-                  .forEach(meters -> meters.bindTo(registry));
-              // ReplistoreJobOverdue joins these two by name.
-              await()
-                  .untilAsserted(
-                      () ->
-                          assertThat(names("replistore.job.overdue"))
-                              .hasSize(3)
-                              .containsAll(names("replistore.job.success.age")));
-              queries("prometheus-alerts.yml", "- alert:").forEach(this::check);
-              queries("grafana-dashboard.json", "\"expr\"").forEach(this::check);
-            });
+        .run(context -> {
+          context
+              .getBeansOfType(MeterBinder.class)
+              .values()
+              .forEach(meters -> meters.bindTo(registry));
+          // ReplistoreJobOverdue joins these two by name.
+          await()
+              .untilAsserted(() ->
+                  assertThat(names("replistore.job.overdue"))
+                      .hasSize(3)
+                      .containsAll(names("replistore.job.success.age")));
+          queries("prometheus-alerts.yml", "- alert:").forEach(this::check);
+          queries("grafana-dashboard.json", "\"expr\"").forEach(this::check);
+        });
   }
 
   @Test
   void cancelledJob_hasNoMeterThatKeepsItsAlertsAlive() {
     ReplistoreAutoConfigurationTest.MEMORY
         .withBean(Outbox.class)
-        .run(
-            context -> {
-              context.getBean(JobMeters.class).bindTo(registry);
-              assertThat(registry.find("replistore.job.success.age").meters()).hasSize(2);
+        .run(context -> {
+          context.getBean(JobMeters.class).bindTo(registry);
+          assertThat(registry.find("replistore.job.success.age").meters()).hasSize(2);
 
-              context
-                  .getBean(ScheduledTaskHolder.class)
-                  .getScheduledTasks()
-                  .forEach(task -> task.cancel(false));
+          context
+              .getBean(ScheduledTaskHolder.class)
+              .getScheduledTasks()
+              .forEach(task -> task.cancel(false));
 
-              assertThat(registry.find("replistore.job.success.age").meters()).isEmpty();
-            });
+          assertThat(registry.find("replistore.job.success.age").meters()).isEmpty();
+        });
   }
 
   private List<String> names(String meter) {

@@ -60,21 +60,20 @@ class ReplistoreAutoConfigurationTest {
 
   @Test
   void memoryMode_oneProperty_createsAllBeans() {
-    MEMORY.run(
-        context -> {
-          assertThat(context)
-              .hasSingleBean(ReplicatedStore.class)
-              .hasSingleBean(Coordination.class)
-              .hasSingleBean(ServiceRegistry.class)
-              .hasSingleBean(LeaderElections.class)
-              .hasSingleBean(LiveConfigurations.class)
-              .hasSingleBean(ReplistoreMetrics.class)
-              .hasSingleBean(JobMeters.class)
-              .hasBean("replistoreHealthIndicator")
-              .hasBean("replistoreLivenessHealthIndicator")
-              .hasBean("replistoreReadinessHealthIndicator");
-          context.getBean(ReplicatedStore.class).kv().put("a", "1");
-        });
+    MEMORY.run(context -> {
+      assertThat(context)
+          .hasSingleBean(ReplicatedStore.class)
+          .hasSingleBean(Coordination.class)
+          .hasSingleBean(ServiceRegistry.class)
+          .hasSingleBean(LeaderElections.class)
+          .hasSingleBean(LiveConfigurations.class)
+          .hasSingleBean(ReplistoreMetrics.class)
+          .hasSingleBean(JobMeters.class)
+          .hasBean("replistoreHealthIndicator")
+          .hasBean("replistoreLivenessHealthIndicator")
+          .hasBean("replistoreReadinessHealthIndicator");
+      context.getBean(ReplicatedStore.class).kv().put("a", "1");
+    });
   }
 
   @Test
@@ -82,14 +81,13 @@ class ReplistoreAutoConfigurationTest {
     for (ApplicationContextRunner runner : List.of(MEMORY, alone(LoopbackPorts.free()))) {
       runner
           .withPropertyValues("replistore.session-ttl=4s", "replistore.elections=billing")
-          .run(
-              context -> {
-                Leases leases = context.getBean(ReplicatedStore.class).leases();
-                await().until(() -> context.getBean(LeaderElections.class).isLeader("billing"));
-                assertThat(leases.list().leases())
-                    .map(lease -> leases.timeToLive(lease).granted())
-                    .containsExactly(Duration.ofSeconds(4));
-              });
+          .run(context -> {
+            Leases leases = context.getBean(ReplicatedStore.class).leases();
+            await().until(() -> context.getBean(LeaderElections.class).isLeader("billing"));
+            assertThat(leases.list().leases())
+                .map(lease -> leases.timeToLive(lease).granted())
+                .containsExactly(Duration.ofSeconds(4));
+          });
     }
   }
 
@@ -98,12 +96,11 @@ class ReplistoreAutoConfigurationTest {
     for (ApplicationContextRunner runner : List.of(MEMORY, alone(LoopbackPorts.free()))) {
       runner
           .withPropertyValues("replistore.session-safety-margin=4s")
-          .run(
-              context -> {
-                Coordination recipes = context.getBean(Coordination.class);
-                assertThatThrownBy(() -> recipes.openSession(o -> o.ttl(Duration.ofSeconds(5))))
-                    .hasMessageContainingAll("safetyMargin", "4 s");
-              });
+          .run(context -> {
+            Coordination recipes = context.getBean(Coordination.class);
+            assertThatThrownBy(() -> recipes.openSession(o -> o.ttl(Duration.ofSeconds(5))))
+                .hasMessageContainingAll("safetyMargin", "4 s");
+          });
     }
   }
 
@@ -143,15 +140,13 @@ class ReplistoreAutoConfigurationTest {
   @Test
   void raftMode_startedTwice_keepsItsData() {
     ApplicationContextRunner raft = alone(LoopbackPorts.free());
-    raft.run(
-        context -> {
-          assertThat(context).hasNotFailed();
-          context.getBean(ReplicatedStore.class).kv().put("a", "1");
-        });
+    raft.run(context -> {
+      assertThat(context).hasNotFailed();
+      context.getBean(ReplicatedStore.class).kv().put("a", "1");
+    });
     // As in a DevTools restart: the directory and the port must have been released.
-    raft.run(
-        context ->
-            assertThat(context.getBean(ReplicatedStore.class).kv().get("a").utf8()).isEqualTo("1"));
+    raft.run(context ->
+        assertThat(context.getBean(ReplicatedStore.class).kv().get("a").utf8()).isEqualTo("1"));
   }
 
   private ApplicationContextRunner alone(int port) {
@@ -177,13 +172,12 @@ class ReplistoreAutoConfigurationTest {
             "replistore.registration.service=orders",
             "replistore.registration.address=10.0.0.1:8080",
             "replistore.elections=main")
-        .run(
-            context -> {
-              assertThat(context).hasNotFailed();
-              ReplicatedStore store = context.getBean(ReplicatedStore.class);
-              assertThat(StoreHealth.liveness(store).status()).isEqualTo("UP");
-              assertThat(StoreHealth.readiness(store).details()).containsEntry("leader", "unknown");
-            });
+        .run(context -> {
+          assertThat(context).hasNotFailed();
+          ReplicatedStore store = context.getBean(ReplicatedStore.class);
+          assertThat(StoreHealth.liveness(store).status()).isEqualTo("UP");
+          assertThat(StoreHealth.readiness(store).details()).containsEntry("leader", "unknown");
+        });
   }
 
   @Test
@@ -195,11 +189,10 @@ class ReplistoreAutoConfigurationTest {
             // The leadership is checked ten times per interval.
             "replistore.backup.every=10s",
             "replistore.voters=1")
-        .run(
-            context -> {
-              assertThat(context).hasNotFailed();
-              await().until(() -> !new BackupFolder(backups).list().isEmpty());
-            });
+        .run(context -> {
+          assertThat(context).hasNotFailed();
+          await().until(() -> !new BackupFolder(backups).list().isEmpty());
+        });
   }
 
   @Test
@@ -208,11 +201,8 @@ class ReplistoreAutoConfigurationTest {
     raft.withPropertyValues(
             "replistore.backup.directory=" + directory.resolve("backups"),
             "replistore.backup.every=0s")
-        .run(
-            context ->
-                assertThat(context)
-                    .getFailure()
-                    .hasRootCauseInstanceOf(InvalidConfigException.class));
+        .run(context ->
+            assertThat(context).getFailure().hasRootCauseInstanceOf(InvalidConfigException.class));
     raft.run(context -> assertThat(context).hasNotFailed());
   }
 
@@ -220,15 +210,14 @@ class ReplistoreAutoConfigurationTest {
   void raftMode_withoutAnAddress_reportsWhatToSet() {
     RUNNER
         .withPropertyValues("replistore.member=node-a")
-        .run(
-            context -> {
-              assertThat(context).hasFailed();
-              FailureAnalysis analysis =
-                  new StoreFailureAnalyzer().analyze(context.getStartupFailure());
-              assertThat(analysis.getDescription()).contains("replistore.address");
-              assertThat(analysis.getAction()).contains("replistore.mode=memory");
-              assertThat(analysis.getCause()).isInstanceOf(InvalidConfigException.class);
-            });
+        .run(context -> {
+          assertThat(context).hasFailed();
+          FailureAnalysis analysis =
+              new StoreFailureAnalyzer().analyze(context.getStartupFailure());
+          assertThat(analysis.getDescription()).contains("replistore.address");
+          assertThat(analysis.getAction()).contains("replistore.mode=memory");
+          assertThat(analysis.getCause()).isInstanceOf(InvalidConfigException.class);
+        });
   }
 
   @Test
@@ -271,10 +260,8 @@ class ReplistoreAutoConfigurationTest {
   void startFailure_ofACallByTheApplication_isLeftToSpring() {
     MEMORY
         .withBean("mine", Long.class, () -> failWith(new NoSpaceException(1, 1)))
-        .run(
-            context ->
-                assertThat(new StoreFailureAnalyzer().analyze(context.getStartupFailure()))
-                    .isNull());
+        .run(context ->
+            assertThat(new StoreFailureAnalyzer().analyze(context.getStartupFailure())).isNull());
   }
 
   private static Long failWith(StoreException failure) {
@@ -292,10 +279,9 @@ class ReplistoreAutoConfigurationTest {
     for (String history : new String[] {"1h", "0"}) {
       small
           .withPropertyValues("replistore.history=" + history)
-          .run(
-              context ->
-                  assertThatThrownBy(() -> overwrite.accept(context.getBean(ReplicatedStore.class)))
-                      .isInstanceOf(NoSpaceException.class));
+          .run(context ->
+              assertThatThrownBy(() -> overwrite.accept(context.getBean(ReplicatedStore.class)))
+                  .isInstanceOf(NoSpaceException.class));
     }
   }
 
@@ -317,10 +303,9 @@ class ReplistoreAutoConfigurationTest {
           .isInstanceOf(NoSpaceException.class);
 
       await()
-          .untilAsserted(
-              () ->
-                  assertThat(StoreHealth.readiness(store).details())
-                      .containsEntry("alarms", Set.of(Alarm.NO_SPACE, Alarm.NO_BACKUP)));
+          .untilAsserted(() ->
+              assertThat(StoreHealth.readiness(store).details())
+                  .containsEntry("alarms", Set.of(Alarm.NO_SPACE, Alarm.NO_BACKUP)));
       assertThat(StoreHealth.readiness(store).status()).isEqualTo("UP");
       assertThat(StoreHealth.overall(store).status()).isEqualTo("DEGRADED");
       assertThat(StoreHealth.overall(store).details()).containsEntry("reason", "alarms [NO_SPACE]");
@@ -335,12 +320,11 @@ class ReplistoreAutoConfigurationTest {
         .withPropertyValues(
             "replistore.registration.service=orders",
             "replistore.registration.address=10.0.0.1:8080")
-        .run(
-            context -> {
-              ServiceRegistry registry = context.getBean(ServiceRegistry.class);
-              await().until(() -> registry.discover("orders").size() == 1);
-              assertThat(registry.discover("orders").get(0).address()).isEqualTo("10.0.0.1:8080");
-            });
+        .run(context -> {
+          ServiceRegistry registry = context.getBean(ServiceRegistry.class);
+          await().until(() -> registry.discover("orders").size() == 1);
+          assertThat(registry.discover("orders").get(0).address()).isEqualTo("10.0.0.1:8080");
+        });
     // The context closes every bean that has a close method, so the store cannot be read
     // afterwards.
     assertThatThrownBy(store::status).isInstanceOf(StoreClosedException.class);
@@ -376,12 +360,11 @@ class ReplistoreAutoConfigurationTest {
     runner
         .withPropertyValues(
             "replistore.registration.service=orders", property, "local.server.port=8080")
-        .run(
-            context -> {
-              ServiceRegistry registry = context.getBean(ServiceRegistry.class);
-              await().until(() -> registry.discover("orders").size() == 1);
-              address.set(registry.discover("orders").get(0).address());
-            });
+        .run(context -> {
+          ServiceRegistry registry = context.getBean(ServiceRegistry.class);
+          await().until(() -> registry.discover("orders").size() == 1);
+          address.set(registry.discover("orders").get(0).address());
+        });
     return address.get();
   }
 
@@ -389,23 +372,21 @@ class ReplistoreAutoConfigurationTest {
   void registration_inATestWithoutWebServer_isSkipped() {
     MEMORY
         .withPropertyValues("replistore.registration.service=orders")
-        .run(
-            context -> {
-              assertThat(context).hasNotFailed();
-              assertThat(context.getBean(ServiceRegistry.class).discover("orders")).isEmpty();
-            });
+        .run(context -> {
+          assertThat(context).hasNotFailed();
+          assertThat(context.getBean(ServiceRegistry.class).discover("orders")).isEmpty();
+        });
   }
 
   @Test
   void registration_withoutWebServerAndAddress_reportsWhatToSet() {
     alone(LoopbackPorts.free())
         .withPropertyValues("replistore.registration.service=orders")
-        .run(
-            context ->
-                assertThat(context)
-                    .getFailure()
-                    .rootCause()
-                    .hasMessageContaining("replistore.registration.address"));
+        .run(context ->
+            assertThat(context)
+                .getFailure()
+                .rootCause()
+                .hasMessageContaining("replistore.registration.address"));
   }
 
   @Test
@@ -423,18 +404,16 @@ class ReplistoreAutoConfigurationTest {
     ObservationRegistry observations = ObservationRegistry.create();
     observations
         .observationConfig()
-        .observationHandler(
-            context -> {
-              traced.add(context.getName());
-              return false;
-            });
+        .observationHandler(context -> {
+          traced.add(context.getName());
+          return false;
+        });
     MEMORY
         .withBean(ObservationRegistry.class, () -> observations)
-        .run(
-            context -> {
-              context.getBean(ReplicatedStore.class).kv().put("a", "1");
-              assertThat(traced).containsOnly("replistore.request");
-            });
+        .run(context -> {
+          context.getBean(ReplicatedStore.class).kv().put("a", "1");
+          assertThat(traced).containsOnly("replistore.request");
+        });
   }
 
   @Test

@@ -55,45 +55,42 @@ class ReplistoreEndpointTest {
   void read_showsLeadersLockHoldersAndRejectedConfigurations() {
     ENDPOINT
         .withPropertyValues("replistore.elections=billing")
-        .run(
-            context -> {
-              ReplicatedStore store = context.getBean(ReplicatedStore.class);
-              ReplistoreEndpoint endpoint = context.getBean(ReplistoreEndpoint.class);
-              HeldLock lock = store.coordination().lock("jobs/1%").lock(Duration.ofMinutes(1));
-              store.kv().put("/limits/rate", "1");
-              context.getBean(LiveConfigurations.class).view("/limits/", Limits.class);
-              store.kv().put("/limits/rate", "fast");
+        .run(context -> {
+          ReplicatedStore store = context.getBean(ReplicatedStore.class);
+          ReplistoreEndpoint endpoint = context.getBean(ReplistoreEndpoint.class);
+          HeldLock lock = store.coordination().lock("jobs/1%").lock(Duration.ofMinutes(1));
+          store.kv().put("/limits/rate", "1");
+          context.getBean(LiveConfigurations.class).view("/limits/", Limits.class);
+          store.kv().put("/limits/rate", "fast");
 
-              await()
-                  .untilAsserted(
-                      () -> {
-                        assertThat(endpoint.health().get("elections"))
-                            .extracting("billing.leader")
-                            .isEqualTo("local");
-                        assertThat(endpoint.health().get("rejectedConfigurations"))
-                            .asInstanceOf(MAP)
-                            .containsOnlyKeys("/limits/");
-                      });
-              assertThat(endpoint.health().get("locks"))
-                  .asInstanceOf(MAP)
-                  .extractingByKey("jobs/1%", MAP)
-                  .containsEntry("holder", "local")
-                  .containsEntry("token", lock.token().value());
-              lock.close();
-              assertThat(endpoint.health().get("locks")).asInstanceOf(MAP).isEmpty();
-            });
+          await()
+              .untilAsserted(() -> {
+                assertThat(endpoint.health().get("elections"))
+                    .extracting("billing.leader")
+                    .isEqualTo("local");
+                assertThat(endpoint.health().get("rejectedConfigurations"))
+                    .asInstanceOf(MAP)
+                    .containsOnlyKeys("/limits/");
+              });
+          assertThat(endpoint.health().get("locks"))
+              .asInstanceOf(MAP)
+              .extractingByKey("jobs/1%", MAP)
+              .containsEntry("holder", "local")
+              .containsEntry("token", lock.token().value());
+          lock.close();
+          assertThat(endpoint.health().get("locks")).asInstanceOf(MAP).isEmpty();
+        });
   }
 
   @Test
   void transfer_unknownOrMalformedMember_isABadRequest() {
-    ENDPOINT.run(
-        context -> {
-          for (String name : List.of("nobody", "no body")) {
-            assertThatThrownBy(() -> context.getBean(ReplistoreEndpoint.class).transfer(name))
-                .isInstanceOf(InvalidEndpointRequestException.class)
-                .hasMessageContaining(name);
-          }
-        });
+    ENDPOINT.run(context -> {
+      for (String name : List.of("nobody", "no body")) {
+        assertThatThrownBy(() -> context.getBean(ReplistoreEndpoint.class).transfer(name))
+            .isInstanceOf(InvalidEndpointRequestException.class)
+            .hasMessageContaining(name);
+      }
+    });
   }
 
   /** The HTTP operations, as Spring Boot discovers them. */
@@ -116,10 +113,9 @@ class ReplistoreEndpointTest {
         routes(context).stream()
             .filter(route -> route.getType() == OperationType.WRITE)
             .filter(route -> route.getRequestPredicate().getPath().equals(path))
-            .filter(
-                route ->
-                    route.getRequestPredicate().getConsumes().isEmpty()
-                        == arguments.containsKey("action"))
+            .filter(route ->
+                route.getRequestPredicate().getConsumes().isEmpty()
+                    == arguments.containsKey("action"))
             .toList();
     assertThat(matching).hasSize(1);
     return (WebEndpointResponse<?>)
@@ -140,15 +136,14 @@ class ReplistoreEndpointTest {
   void post_invalidTransfer_returnsTheReason() {
     for (ApplicationContextRunner runner :
         List.of(ENDPOINT, ENDPOINT.withPropertyValues(UNRESTRICTED))) {
-      runner.run(
-          context -> {
-            assertBadRequest(post(context, "replistore", Map.of("leader", "nope")), "nope");
-            assertBadRequest(post(context, "replistore", Map.of()), "\"leader\"");
+      runner.run(context -> {
+        assertBadRequest(post(context, "replistore", Map.of("leader", "nope")), "nope");
+        assertBadRequest(post(context, "replistore", Map.of()), "\"leader\"");
 
-            var done = post(context, "replistore", Map.of("leader", "local"));
-            assertThat(done.getStatus()).isEqualTo(200);
-            assertThat((Object) done.getBody()).asInstanceOf(MAP).containsEntry("leader", "local");
-          });
+        var done = post(context, "replistore", Map.of("leader", "local"));
+        assertThat(done.getStatus()).isEqualTo(200);
+        assertThat((Object) done.getBody()).asInstanceOf(MAP).containsEntry("leader", "local");
+      });
     }
   }
 
@@ -156,10 +151,9 @@ class ReplistoreEndpointTest {
   void post_memberWithoutAddress_returnsTheReason() {
     ENDPOINT
         .withPropertyValues(UNRESTRICTED)
-        .run(
-            context ->
-                assertBadRequest(
-                    post(context, "replistore/{member}", Map.of("member", "b")), "\"address\""));
+        .run(context ->
+            assertBadRequest(
+                post(context, "replistore/{member}", Map.of("member", "b")), "\"address\""));
   }
 
   @EndpointWebExtension(endpoint = ReplistoreEndpoint.class)
@@ -169,20 +163,18 @@ class ReplistoreEndpointTest {
   void webOperations_applicationHasItsOwnExtension_backOff() {
     ENDPOINT
         .withBean(OwnExtension.class)
-        .run(
-            context -> {
-              assertThat(context).doesNotHaveBean(WebOperations.class);
-              assertThat(routes(context)).hasSize(2);
-            });
+        .run(context -> {
+          assertThat(context).doesNotHaveBean(WebOperations.class);
+          assertThat(routes(context)).hasSize(2);
+        });
   }
 
   @Test
   void membership_accessNotGranted_hasNoRoutes() {
-    ENDPOINT.run(
-        context ->
-            assertThat(context)
-                .hasSingleBean(ReplistoreEndpoint.class)
-                .doesNotHaveBean(MembershipOperations.class));
+    ENDPOINT.run(context ->
+        assertThat(context)
+            .hasSingleBean(ReplistoreEndpoint.class)
+            .doesNotHaveBean(MembershipOperations.class));
   }
 
   @Test
@@ -203,22 +195,21 @@ class ReplistoreEndpointTest {
             "replistore.peers.a=" + at.get(0),
             "replistore.request-timeout=1m",
             "replistore.data-directory=" + directory.resolve("a"))
-        .run(
-            context -> {
-              MembershipOperations members = context.getBean(MembershipOperations.class);
-              ReplicatedStore store = context.getBean(ReplicatedStore.class);
-              try (ReplicatedStore second = RaftStore.open(joining)) {
-                assertThat(members.add("b", "nowhere").getStatus()).isEqualTo(400);
-                assertThat(members.remove("c").getStatus()).isEqualTo(400);
-                assertThat(members.remove("a").getStatus()).isEqualTo(409);
+        .run(context -> {
+          MembershipOperations members = context.getBean(MembershipOperations.class);
+          ReplicatedStore store = context.getBean(ReplicatedStore.class);
+          try (ReplicatedStore second = RaftStore.open(joining)) {
+            assertThat(members.add("b", "nowhere").getStatus()).isEqualTo(400);
+            assertThat(members.remove("c").getStatus()).isEqualTo(400);
+            assertThat(members.remove("a").getStatus()).isEqualTo(409);
 
-                String name = second.cluster().self().name();
-                await().until(() -> members.add(name, at.get(1)).getStatus() == 200);
-                assertThat(store.cluster().members()).hasSize(2);
-                await().until(() -> members.remove(name).getStatus() == 200);
-                assertThat(store.cluster().members()).hasSize(1);
-              }
-            });
+            String name = second.cluster().self().name();
+            await().until(() -> members.add(name, at.get(1)).getStatus() == 200);
+            assertThat(store.cluster().members()).hasSize(2);
+            await().until(() -> members.remove(name).getStatus() == 200);
+            assertThat(store.cluster().members()).hasSize(1);
+          }
+        });
   }
 
   @Test
@@ -241,25 +232,23 @@ class ReplistoreEndpointTest {
             "replistore.address=127.0.0.1:" + LoopbackPorts.free(1).get(0),
             "replistore.request-timeout=1m",
             "replistore.data-directory=" + directory)
-        .run(
-            context -> {
-              ReplicatedStore store = context.getBean(ReplicatedStore.class);
-              ReplistoreEndpoint endpoint = context.getBean(ReplistoreEndpoint.class);
-              String path = "replistore/{subject}/{action}";
-              await().until(() -> endpoint.health().containsKey("rollbackWindow"));
+        .run(context -> {
+          ReplicatedStore store = context.getBean(ReplicatedStore.class);
+          ReplistoreEndpoint endpoint = context.getBean(ReplistoreEndpoint.class);
+          String path = "replistore/{subject}/{action}";
+          await().until(() -> endpoint.health().containsKey("rollbackWindow"));
 
-              assertThat(
-                      post(context, path, Map.of("subject", "upgrade", "action", "undo"))
-                          .getStatus())
-                  .isEqualTo(404);
-              assertThat(StoreHealth.overall(store).details()).containsKey("rollbackWindow");
-              assertThat(
-                      post(context, path, Map.of("subject", "upgrade", "action", "finalize"))
-                          .getStatus())
-                  .isEqualTo(200);
-              assertThat(endpoint.health()).doesNotContainKey("rollbackWindow");
-              AdminEndpointFixture.post(context, 200, "upgrade/finalize", Map.of());
-            });
+          assertThat(
+                  post(context, path, Map.of("subject", "upgrade", "action", "undo")).getStatus())
+              .isEqualTo(404);
+          assertThat(StoreHealth.overall(store).details()).containsKey("rollbackWindow");
+          assertThat(
+                  post(context, path, Map.of("subject", "upgrade", "action", "finalize"))
+                      .getStatus())
+              .isEqualTo(200);
+          assertThat(endpoint.health()).doesNotContainKey("rollbackWindow");
+          AdminEndpointFixture.post(context, 200, "upgrade/finalize", Map.of());
+        });
   }
 
   @Test
@@ -286,30 +275,25 @@ class ReplistoreEndpointTest {
     ENDPOINT
         .withBean(ReplicatedStore.class, () -> wrapped)
         .withPropertyValues("replistore.elections=billing")
-        .run(
-            context -> {
-              ReplistoreEndpoint endpoint = context.getBean(ReplistoreEndpoint.class);
-              HeldLock lock = recipes.lock("jobs/1%").lock(Duration.ofMinutes(1));
-              assertThat(endpoint.health())
-                  .doesNotContainKey("error")
-                  .extractingByKey("locks", MAP)
-                  .extractingByKey("jobs/1%", MAP)
-                  .containsEntry("holder", "local")
-                  .containsEntry("token", lock.token().value());
-              await()
-                  .untilAsserted(
-                      () ->
-                          assertThat(endpoint.health().get("elections"))
-                              .extracting("billing.leader")
-                              .isEqualTo("local"));
-              assertThat(AdminEndpointFixture.get(context, 501, "queues", Map.of()).toString())
-                  .contains("admin(options)");
-              SimpleMeterRegistry registry = new SimpleMeterRegistry();
-              context
-                  .getBeansOfType(MeterBinder.class)
-                  .values()
-                  .forEach(one -> one.bindTo(registry));
-              assertThat(registry.getMetersAsString()).contains("replistore");
-            });
+        .run(context -> {
+          ReplistoreEndpoint endpoint = context.getBean(ReplistoreEndpoint.class);
+          HeldLock lock = recipes.lock("jobs/1%").lock(Duration.ofMinutes(1));
+          assertThat(endpoint.health())
+              .doesNotContainKey("error")
+              .extractingByKey("locks", MAP)
+              .extractingByKey("jobs/1%", MAP)
+              .containsEntry("holder", "local")
+              .containsEntry("token", lock.token().value());
+          await()
+              .untilAsserted(() ->
+                  assertThat(endpoint.health().get("elections"))
+                      .extracting("billing.leader")
+                      .isEqualTo("local"));
+          assertThat(AdminEndpointFixture.get(context, 501, "queues", Map.of()).toString())
+              .contains("admin(options)");
+          SimpleMeterRegistry registry = new SimpleMeterRegistry();
+          context.getBeansOfType(MeterBinder.class).values().forEach(one -> one.bindTo(registry));
+          assertThat(registry.getMetersAsString()).contains("replistore");
+        });
   }
 }

@@ -114,16 +114,14 @@ class SslBundleTest {
 
   private static void assertConnected(
       ApplicationContextRunner one, ApplicationContextRunner other) {
-    one.run(
-        first ->
-            other.run(
-                second -> {
-                  ready(first).kv().put("a", "1");
-                  assertThat(ready(second).kv().get("a").utf8()).isEqualTo("1");
-                  assertThat(ready(second).monitoring().certificates())
-                      .extracting(CertificateStatus::subject)
-                      .containsExactly("CN=member", "CN=ca");
-                }));
+    one.run(first ->
+        other.run(second -> {
+          ready(first).kv().put("a", "1");
+          assertThat(ready(second).kv().get("a").utf8()).isEqualTo("1");
+          assertThat(ready(second).monitoring().certificates())
+              .extracting(CertificateStatus::subject)
+              .containsExactly("CN=member", "CN=ca");
+        }));
   }
 
   /** Uses a new context, so that no session is resumed. */
@@ -184,15 +182,14 @@ class SslBundleTest {
             PEM + "keystore.private-key=" + key,
             PEM + "reload-on-update=true",
             "spring.ssl.bundle.watch.file.quiet-period=50ms")
-        .run(
-            context -> {
-              assertThat(presentedSubject()).isEqualTo("CN=member");
-              Files.write(certificate, Files.readAllBytes(file("renewed")));
-              Files.write(key, Files.readAllBytes(file("renewed.key")));
-              await()
-                  .atMost(Duration.ofMinutes(1))
-                  .until(() -> presentedSubject().equals("CN=renewed"));
-            });
+        .run(context -> {
+          assertThat(presentedSubject()).isEqualTo("CN=member");
+          Files.write(certificate, Files.readAllBytes(file("renewed")));
+          Files.write(key, Files.readAllBytes(file("renewed.key")));
+          await()
+              .atMost(Duration.ofMinutes(1))
+              .until(() -> presentedSubject().equals("CN=renewed"));
+        });
   }
 
   @Test
@@ -203,21 +200,19 @@ class SslBundleTest {
     PemSslStoreDetails trusted = PemSslStoreDetails.forCertificate(Files.readString(file("ca")));
     SslBundle halfRenewed = SslBundle.of(new PemSslStoreBundle(keys, trusted));
     member(pem("member"), "a")
-        .run(
-            context -> {
-              context.getBean(SslBundleRegistry.class).updateBundle("store", halfRenewed);
-              assertThat(presentedSubject()).isEqualTo("CN=member");
-            });
+        .run(context -> {
+          context.getBean(SslBundleRegistry.class).updateBundle("store", halfRenewed);
+          assertThat(presentedSubject()).isEqualTo("CN=member");
+        });
   }
 
   @Test
   void expiredCertificate_raisesTheAlarm() {
     for (ApplicationContextRunner runner :
         List.of(member(pem("expired"), "a"), client(pem("expired")))) {
-      runner.run(
-          context ->
-              assertThat(context.getBean(ReplicatedStore.class).status().alarms())
-                  .contains(Alarm.CERTIFICATE_EXPIRED));
+      runner.run(context ->
+          assertThat(context.getBean(ReplicatedStore.class).status().alarms())
+              .contains(Alarm.CERTIFICATE_EXPIRED));
     }
   }
 
@@ -233,11 +228,10 @@ class SslBundleTest {
   void unusableBundle_namesThePropertyAndTheReason(String property, String reason) {
     member(pem("member"), "a")
         .withPropertyValues(property)
-        .run(
-            context ->
-                assertThat(context)
-                    .getFailure()
-                    .rootCause()
-                    .hasMessageContainingAll("replistore.tls.bundle", reason));
+        .run(context ->
+            assertThat(context)
+                .getFailure()
+                .rootCause()
+                .hasMessageContainingAll("replistore.tls.bundle", reason));
   }
 }

@@ -43,18 +43,17 @@ class StartDuringRepairTest {
             "replistore.request-timeout=100ms",
             "replistore.config.prefix=/config/app/",
             "replistore.gateway.listen=127.0.0.1:0")
-        .run(
-            context -> {
-              assertThat(context).hasNotFailed().hasSingleBean(EtcdGateway.class);
-              context.getBean(LeaderElections.class).join("jobs");
-              assertThat(context.getBean(Limits.class).rate()).isEqualTo(100);
+        .run(context -> {
+          assertThat(context).hasNotFailed().hasSingleBean(EtcdGateway.class);
+          context.getBean(LeaderElections.class).join("jobs");
+          assertThat(context.getBean(Limits.class).rate()).isEqualTo(100);
 
-              state.restartOn(() -> ofCluster);
-              state.resume(revision -> host.update(now -> now.servingFrom(revision)));
+          state.restartOn(() -> ofCluster);
+          state.resume(revision -> host.update(now -> now.servingFrom(revision)));
 
-              await().until(() -> context.getBean(Limits.class).rate() == 200);
-              await().until(() -> context.getEnvironment().containsProperty("greeting"));
-              await().until(() -> context.getBean(LeaderElections.class).isLeader("jobs"));
-            });
+          await().until(() -> context.getBean(Limits.class).rate() == 200);
+          await().until(() -> context.getEnvironment().containsProperty("greeting"));
+          await().until(() -> context.getBean(LeaderElections.class).isLeader("jobs"));
+        });
   }
 }

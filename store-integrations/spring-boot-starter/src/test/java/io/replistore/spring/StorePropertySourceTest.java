@@ -82,15 +82,14 @@ class StorePropertySourceTest {
           .withBean(LoggingSystem.class, () -> levels)
           .withBean(LoggerGroups.class, () -> new LoggerGroups(Map.of("sql", List.of("jdbc"))))
           .withPropertyValues("replistore.config.prefix=/app/")
-          .withInitializer(
-              context ->
-                  context
-                      .getEnvironment()
-                      .getPropertySources()
-                      .addLast(
-                          new MapPropertySource(
-                              "application.yml",
-                              Map.of("shop.rate", "1", "logging.level.com.Shop", "warn"))));
+          .withInitializer(context ->
+              context
+                  .getEnvironment()
+                  .getPropertySources()
+                  .addLast(
+                      new MapPropertySource(
+                          "application.yml",
+                          Map.of("shop.rate", "1", "logging.level.com.Shop", "warn"))));
 
   @AfterEach
   void close() {
@@ -125,13 +124,12 @@ class StorePropertySourceTest {
     store.kv().put("/app/shop/rate", "7");
     store.kv().put("/app/shop.name", "corner");
     store.kv().put("/app/logging/level/com.Shop", "debug");
-    runner.run(
-        context -> {
-          assertThat(context.getBean(Shop.class)).isEqualTo(new Shop(7, "corner"));
-          assertThat(context.getBean("greeting")).isEqualTo("corner");
-          assertThat(levels.calls).containsExactly("com.Shop=DEBUG");
-          assertThat(context.getBean(Application.class).events).isEmpty();
-        });
+    runner.run(context -> {
+      assertThat(context.getBean(Shop.class)).isEqualTo(new Shop(7, "corner"));
+      assertThat(context.getBean("greeting")).isEqualTo("corner");
+      assertThat(levels.calls).containsExactly("com.Shop=DEBUG");
+      assertThat(context.getBean(Application.class).events).isEmpty();
+    });
   }
 
   @Test
@@ -139,19 +137,18 @@ class StorePropertySourceTest {
     CountingScope scope = new CountingScope();
     runner
         .withInitializer(context -> context.getBeanFactory().registerScope("refresh", scope))
-        .run(
-            context -> {
-              Environment environment = context.getEnvironment();
-              put(context, "shop/rate", "7");
-              assertThat(environment.getProperty("shop.rate")).isEqualTo("7");
-              put(context, "shop/rate", "7");
-              delete(context, "shop/rate");
+        .run(context -> {
+          Environment environment = context.getEnvironment();
+          put(context, "shop/rate", "7");
+          assertThat(environment.getProperty("shop.rate")).isEqualTo("7");
+          put(context, "shop/rate", "7");
+          delete(context, "shop/rate");
 
-              assertThat(environment.getProperty("shop.rate")).isEqualTo("1");
-              assertThat(scope.refreshes).hasValue(2);
-              assertThat(context.getBean(Application.class).events)
-                  .containsExactly(Set.of("shop.rate"), Set.of("shop.rate"));
-            });
+          assertThat(environment.getProperty("shop.rate")).isEqualTo("1");
+          assertThat(scope.refreshes).hasValue(2);
+          assertThat(context.getBean(Application.class).events)
+              .containsExactly(Set.of("shop.rate"), Set.of("shop.rate"));
+        });
   }
 
   @Test
@@ -164,41 +161,39 @@ class StorePropertySourceTest {
 
   @Test
   void logLevels_followTheStore_andRevertOnDelete() {
-    runner.run(
-        context -> {
-          for (String logger : List.of("com.Shop", "root", "sql")) {
-            put(context, "logging.level." + logger, "debug");
-            delete(context, "logging.level." + logger);
-          }
+    runner.run(context -> {
+      for (String logger : List.of("com.Shop", "root", "sql")) {
+        put(context, "logging.level." + logger, "debug");
+        delete(context, "logging.level." + logger);
+      }
 
-          assertThat(levels.calls)
-              .containsExactly(
-                  "com.Shop=DEBUG",
-                  "com.Shop=WARN",
-                  "ROOT=DEBUG",
-                  "ROOT=INFO",
-                  "jdbc=DEBUG",
-                  "jdbc=null");
-        });
+      assertThat(levels.calls)
+          .containsExactly(
+              "com.Shop=DEBUG",
+              "com.Shop=WARN",
+              "ROOT=DEBUG",
+              "ROOT=INFO",
+              "jdbc=DEBUG",
+              "jdbc=null");
+    });
   }
 
   @Test
   void invalidValue_isRejected_andTheEnvironmentKeepsTheLastValidOnes() {
-    runner.run(
-        context -> {
-          put(context, "shop/rate", "7");
-          put(context, "shop/rate", "0");
-          assertThat(rejection()).contains("\"/app/shop/rate\"").doesNotContain("\"0\"");
-          put(context, "logging/level/root", "loud");
-          assertThat(rejection())
-              .contains("\"/app/logging/level/root\"")
-              .doesNotContain("loud")
-              .contains("value: must be one of [trace, debug, info, warn, error, fatal, off]; key");
-          put(context, "replistore/quota", "1GB");
-          assertThat(rejection()).contains("replistore.*");
+    runner.run(context -> {
+      put(context, "shop/rate", "7");
+      put(context, "shop/rate", "0");
+      assertThat(rejection()).contains("\"/app/shop/rate\"").doesNotContain("\"0\"");
+      put(context, "logging/level/root", "loud");
+      assertThat(rejection())
+          .contains("\"/app/logging/level/root\"")
+          .doesNotContain("loud")
+          .contains("value: must be one of [trace, debug, info, warn, error, fatal, off]; key");
+      put(context, "replistore/quota", "1GB");
+      assertThat(rejection()).contains("replistore.*");
 
-          assertThat(context.getEnvironment().getProperty("shop.rate")).isEqualTo("7");
-        });
+      assertThat(context.getEnvironment().getProperty("shop.rate")).isEqualTo("7");
+    });
   }
 
   @Test
@@ -211,20 +206,18 @@ class StorePropertySourceTest {
   @Test
   void startup_nothingValid_fails() {
     store.kv().put("/app/shop/rate", "many");
-    runner.run(
-        context ->
-            assertThat(context)
-                .getFailure()
-                .hasMessageContainingAll("/app/shop/rate", "cannot bind to int")
-                .hasMessageNotContaining("many"));
+    runner.run(context ->
+        assertThat(context)
+            .getFailure()
+            .hasMessageContainingAll("/app/shop/rate", "cannot bind to int")
+            .hasMessageNotContaining("many"));
   }
 
   @Test
   void emptyPrefix_isNoPropertySource() {
     runner
         .withPropertyValues("replistore.config.prefix=")
-        .run(
-            context ->
-                assertThat(context).hasNotFailed().doesNotHaveBean(StorePropertySource.class));
+        .run(context ->
+            assertThat(context).hasNotFailed().doesNotHaveBean(StorePropertySource.class));
   }
 }

@@ -41,10 +41,9 @@ abstract class StoredPropertiesFixture {
             "spring.main.banner-mode=off",
             "replistore.config.prefix=/app/",
             "replistore.data-directory=" + directory)
-        .initializers(
-            (GenericApplicationContext context) ->
-                context.registerBean(
-                    ReplicatedStore.class, () -> on, bean -> bean.setDestroyMethodName("")));
+        .initializers((GenericApplicationContext context) ->
+            context.registerBean(
+                ReplicatedStore.class, () -> on, bean -> bean.setDestroyMethodName("")));
   }
 
   void put(ApplicationContext context, String name, String value) {

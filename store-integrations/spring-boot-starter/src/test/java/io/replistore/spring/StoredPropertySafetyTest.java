@@ -187,24 +187,22 @@ class StoredPropertySafetyTest {
   void restart_invalidValueBesideARequiredOne_usesTheLastValidValues() {
     store.kv().put("/app/shop/url", "stored");
     shop.run(context -> put(context, "/app/shop/rate", "1O0"));
-    shop.run(
-        context -> {
-          assertThat(context.getBean(Shop.class).rate()).isEqualTo(100);
-          assertThat(rejections()).contains("/app/shop/rate");
-        });
+    shop.run(context -> {
+      assertThat(context.getBean(Shop.class).rate()).isEqualTo(100);
+      assertThat(rejections()).contains("/app/shop/rate");
+    });
   }
 
   @Test
   void restart_onlyKeyIsRequiredAndWasDeleted_usesItUntilItIsReplaced() {
     store.kv().put("/app/shop/url", "stored");
     shop.run(context -> delete(context, "/app/shop/url"));
-    shop.run(
-        context -> {
-          assertThat(context.getBean(Shop.class).url()).isEqualTo("stored");
-          assertThat(rejections()).contains("shop.url");
-          put(context, "/app/shop/url", "new");
-          assertThat(rejections()).isEmpty();
-        });
+    shop.run(context -> {
+      assertThat(context.getBean(Shop.class).url()).isEqualTo("stored");
+      assertThat(rejections()).contains("shop.url");
+      put(context, "/app/shop/url", "new");
+      assertThat(rejections()).isEmpty();
+    });
   }
 
   @Test
@@ -213,47 +211,42 @@ class StoredPropertySafetyTest {
         plain.withBean(Proxy.class).withPropertyValues("proxy.ports=${ports}");
     store.kv().put("/app/ports", "80,443");
     runner.run(context -> delete(context, "/app/ports"));
-    runner.run(
-        context -> {
-          assertThat(context.getBean(Proxy.class).ports).containsExactly(80, 443);
-          assertThat(rejections()).contains("proxy.ports");
-        });
+    runner.run(context -> {
+      assertThat(context.getBean(Proxy.class).ports).containsExactly(80, 443);
+      assertThat(rejections()).contains("proxy.ports");
+    });
   }
 
   @Test
   void restart_invalidValueThroughAPlaceholder_usesTheLastValidValues() {
     Map<String, Object> file = Map.of("shop.url", "file", "shop.rate", "${rate:5}");
     ApplicationContextRunner runner =
-        shop.withInitializer(
-            context ->
-                context
-                    .getEnvironment()
-                    .getPropertySources()
-                    .addLast(new MapPropertySource("file", file)));
+        shop.withInitializer(context ->
+            context
+                .getEnvironment()
+                .getPropertySources()
+                .addLast(new MapPropertySource("file", file)));
     runner.run(context -> put(context, "/app/rate", "1O0"));
-    runner.run(
-        context -> {
-          assertThat(context.getBean(Shop.class).rate()).isEqualTo(5);
-          assertThat(rejections()).contains("shop.rate");
-        });
+    runner.run(context -> {
+      assertThat(context.getBean(Shop.class).rate()).isEqualTo(5);
+      assertThat(rejections()).contains("shop.rate");
+    });
   }
 
   @Test
   void restart_injectedValueIsInvalidOrDeleted_usesTheLastValidValues() {
     store.kv().put("/app/pool/name", "main");
     ApplicationContextRunner runner = plain.withBean(Pool.class);
-    runner.run(
-        context -> {
-          put(context, "/app/pool/maxSize", "many");
-          assertThat(rejections()).contains("${pool.max-size:1}", "to int");
-          put(context, "/app/pool/maxSize", "7");
-          delete(context, "/app/pool/name");
-        });
-    runner.run(
-        context -> {
-          assertThat(context.getBean(Pool.class).name).isEqualTo("main");
-          assertThat(rejections()).contains("${pool.name}");
-        });
+    runner.run(context -> {
+      put(context, "/app/pool/maxSize", "many");
+      assertThat(rejections()).contains("${pool.max-size:1}", "to int");
+      put(context, "/app/pool/maxSize", "7");
+      delete(context, "/app/pool/name");
+    });
+    runner.run(context -> {
+      assertThat(context.getBean(Pool.class).name).isEqualTo("main");
+      assertThat(rejections()).contains("${pool.name}");
+    });
   }
 
   @Test
@@ -268,18 +261,16 @@ class StoredPropertySafetyTest {
               preset.setName("from the factory");
               return preset;
             });
-    runner.run(
-        context -> {
-          assertThat(rejections()).isEmpty();
-          put(context, "/app/preset/size", "many");
-          delete(context, "/app/shop/url");
-          assertThat(rejections()).contains("/app/preset/size", "shop.url");
-        });
-    runner.run(
-        context -> {
-          assertThat(context.getBean(Preset.class).size).isEqualTo(3);
-          assertThat(context.getBean(Shop.class).url()).isEqualTo("stored");
-        });
+    runner.run(context -> {
+      assertThat(rejections()).isEmpty();
+      put(context, "/app/preset/size", "many");
+      delete(context, "/app/shop/url");
+      assertThat(rejections()).contains("/app/preset/size", "shop.url");
+    });
+    runner.run(context -> {
+      assertThat(context.getBean(Preset.class).size).isEqualTo(3);
+      assertThat(context.getBean(Shop.class).url()).isEqualTo("stored");
+    });
   }
 
   @ParameterizedTest
@@ -289,33 +280,30 @@ class StoredPropertySafetyTest {
     store.kv().put("/app/client/options/size", "3");
     store.kv().put("/app/account/code", "abc");
     ApplicationContextRunner runner = plain.withUserConfiguration(Factories.class);
-    runner.run(
-        context -> {
-          assertThat(rejections()).isEmpty();
-          put(context, "/app/" + name, "hunter2");
-        });
-    runner.run(
-        context -> {
-          assertThat(context.getBean(Client.class).port).isEqualTo(80);
-          assertThat(context.getBean(Client.class).options.size).isEqualTo(3);
-          assertThat(context.getBean(Account.class).code).isEqualTo("abc");
-          assertThat(rejections()).contains("/app/" + name).doesNotContain("hunter2");
-        });
+    runner.run(context -> {
+      assertThat(rejections()).isEmpty();
+      put(context, "/app/" + name, "hunter2");
+    });
+    runner.run(context -> {
+      assertThat(context.getBean(Client.class).port).isEqualTo(80);
+      assertThat(context.getBean(Client.class).options.size).isEqualTo(3);
+      assertThat(context.getBean(Account.class).code).isEqualTo("abc");
+      assertThat(rejections()).contains("/app/" + name).doesNotContain("hunter2");
+    });
   }
 
   @Test
   void restart_onlyKeyOfALiveBeanWasDeleted_usesItsLastValue() {
     store.kv().put("/live/rate", "7");
-    plain.run(
-        context -> {
-          context.getBean(LiveConfigurations.class).bean("/live/", IntSupplier.class, Rate.class);
-          delete(context, "/live/rate");
-          assertThat(
-                  new LiveConfigurations(store.coordination())
-                      .bean("/live/", IntSupplier.class, Rate.class)
-                      .getAsInt())
-              .isEqualTo(7);
-        });
+    plain.run(context -> {
+      context.getBean(LiveConfigurations.class).bean("/live/", IntSupplier.class, Rate.class);
+      delete(context, "/live/rate");
+      assertThat(
+              new LiveConfigurations(store.coordination())
+                  .bean("/live/", IntSupplier.class, Rate.class)
+                  .getAsInt())
+          .isEqualTo(7);
+    });
   }
 
   @ParameterizedTest
@@ -331,15 +319,14 @@ class StoredPropertySafetyTest {
   void rejection_containsNoValue(String name, String value, String secret, String reason) {
     store.kv().put("/app/shop/url", "stored");
     store.kv().put("/live/url", "stored");
-    shop.run(
-        context -> {
-          ConfigView<Shop> view = view(context, Shop.class);
-          put(context, "/app/shop/" + name, value);
-          put(context, "/live/" + name, value);
+    shop.run(context -> {
+      ConfigView<Shop> view = view(context, Shop.class);
+      put(context, "/app/shop/" + name, value);
+      put(context, "/live/" + name, value);
 
-          assertThat(view.rejected().orElseThrow().cause()).hasMessageContaining(reason);
-          assertThat(rejections()).contains("/app/", "/live/").doesNotContain(secret);
-        });
+      assertThat(view.rejected().orElseThrow().cause()).hasMessageContaining(reason);
+      assertThat(rejections()).contains("/app/", "/live/").doesNotContain(secret);
+    });
   }
 
   @Test
@@ -347,13 +334,11 @@ class StoredPropertySafetyTest {
     String text = "1\nERROR forged" + "x".repeat(100_000); // A stored value would be masked.
     store.coordination().config("/raw/", values -> Integer.parseInt(text));
 
-    ReplistoreAutoConfigurationTest.MEMORY.run(
-        context ->
-            assertThat(
-                    new ApplicationState(store, context.getBean(Jobs.class)).describe().toString())
-                .contains("ERROR forged")
-                .doesNotContain("\n")
-                .hasSizeLessThan(2_000));
+    ReplistoreAutoConfigurationTest.MEMORY.run(context ->
+        assertThat(new ApplicationState(store, context.getBean(Jobs.class)).describe().toString())
+            .contains("ERROR forged")
+            .doesNotContain("\n")
+            .hasSizeLessThan(2_000));
   }
 
   @Test
@@ -361,36 +346,34 @@ class StoredPropertySafetyTest {
     store.kv().put("/app/limit", "7");
     store.kv().put("/live/rate", "1");
     store.kv().put("/live/rate", "${limit}");
-    plain.run(
-        context -> {
-          ConfigView<Rate> view = view(context, Rate.class);
-          List<Integer> notified = new CopyOnWriteArrayList<>();
-          view.addListener(now -> notified.add(now.value().rate()));
-          put(context, "/app/limit", "8");
-          assertThat(view.value().rate()).isEqualTo(8);
-          await().until(() -> notified.equals(List.of(8)));
+    plain.run(context -> {
+      ConfigView<Rate> view = view(context, Rate.class);
+      List<Integer> notified = new CopyOnWriteArrayList<>();
+      view.addListener(now -> notified.add(now.value().rate()));
+      put(context, "/app/limit", "8");
+      assertThat(view.value().rate()).isEqualTo(8);
+      await().until(() -> notified.equals(List.of(8)));
 
-          put(context, "/app/limit", "many");
-          assertThat(view.value().rate()).isEqualTo(8);
-          assertThat(view.rejected()).isPresent();
+      put(context, "/app/limit", "many");
+      assertThat(view.value().rate()).isEqualTo(8);
+      assertThat(view.rejected()).isPresent();
 
-          put(context, "/app/limit", "9");
-          assertThat(view.value().rate()).isEqualTo(9);
-          assertThat(view.rejected()).isEmpty();
-        });
+      put(context, "/app/limit", "9");
+      assertThat(view.value().rate()).isEqualTo(9);
+      assertThat(view.rejected()).isEmpty();
+    });
   }
 
   @Test
   void liveView_placeholderNamesAnInvalidStoredProperty_opensSoThatItCanBeCorrected() {
     store.kv().put("/app/limit", "many");
     store.kv().put("/live/rate", "${limit}");
-    plain.run(
-        context -> {
-          ConfigView<Rate> view = view(context, Rate.class);
-          assertThat(rejections()).contains("/live/rate");
+    plain.run(context -> {
+      ConfigView<Rate> view = view(context, Rate.class);
+      assertThat(rejections()).contains("/live/rate");
 
-          put(context, "/app/limit", "9");
-          assertThat(view.value().rate()).isEqualTo(9);
-        });
+      put(context, "/app/limit", "9");
+      assertThat(view.value().rate()).isEqualTo(9);
+    });
   }
 }

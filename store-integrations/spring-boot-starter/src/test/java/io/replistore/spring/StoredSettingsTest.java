@@ -67,15 +67,14 @@ class StoredSettingsTest extends StoredPropertiesFixture {
   /** Name, type, default, value in effect, state and related name. */
   private static List<String> settings(ReplicatedStore on, String prefix) {
     return on.coordination().admin().settings(prefix).stream()
-        .map(
-            one ->
-                String.join(
-                    "|",
-                    one.name(),
-                    one.type(),
-                    one.defaultValue().map(Bytes::utf8).orElse("-"),
-                    one.effectiveValue().map(Bytes::utf8).orElse("-"),
-                    one.state() + one.related().map(name -> " " + name).orElse("")))
+        .map(one ->
+            String.join(
+                "|",
+                one.name(),
+                one.type(),
+                one.defaultValue().map(Bytes::utf8).orElse("-"),
+                one.effectiveValue().map(Bytes::utf8).orElse("-"),
+                one.state() + one.related().map(name -> " " + name).orElse("")))
         .toList();
   }
 

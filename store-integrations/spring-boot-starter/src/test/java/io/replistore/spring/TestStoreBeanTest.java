@@ -43,17 +43,16 @@ class TestStoreBeanTest {
 
   @Test
   void health_followsAnOutage() {
-    runner.run(
-        context -> {
-          TestStore test = context.getBean(TestStore.class);
-          assertThat(health(context)).isEqualTo("UP");
+    runner.run(context -> {
+      TestStore test = context.getBean(TestStore.class);
+      assertThat(health(context)).isEqualTo("UP");
 
-          test.loseQuorum();
-          assertThat(health(context)).isNotEqualTo("UP");
+      test.loseQuorum();
+      assertThat(health(context)).isNotEqualTo("UP");
 
-          test.regainQuorum();
-          assertThat(health(context)).isEqualTo("UP");
-        });
+      test.regainQuorum();
+      assertThat(health(context)).isEqualTo("UP");
+    });
   }
 
   private static String health(ApplicationContext context) {
@@ -65,19 +64,18 @@ class TestStoreBeanTest {
 
   @Test
   void liveConfiguration_survivesACompactionAndAnOutage() {
-    runner.run(
-        context -> {
-          TestStore test = context.getBean(TestStore.class);
-          LiveConfigurations live = context.getBean(LiveConfigurations.class);
-          ConfigView<Limits> limits = live.view("/limits/", Limits.class);
-          live.await(test.store().kv().put("/limits/rate", "200").revision()).join();
-          assertThat(limits.value().rate()).isEqualTo(200);
+    runner.run(context -> {
+      TestStore test = context.getBean(TestStore.class);
+      LiveConfigurations live = context.getBean(LiveConfigurations.class);
+      ConfigView<Limits> limits = live.view("/limits/", Limits.class);
+      live.await(test.store().kv().put("/limits/rate", "200").revision()).join();
+      assertThat(limits.value().rate()).isEqualTo(200);
 
-          test.compactBehindWatchers(other -> other.kv().put("/limits/rate", "300"));
-          test.loseQuorum();
+      test.compactBehindWatchers(other -> other.kv().put("/limits/rate", "300"));
+      test.loseQuorum();
 
-          assertThat(limits.value().rate()).isEqualTo(300);
-        });
+      assertThat(limits.value().rate()).isEqualTo(300);
+    });
   }
 
   @Test
@@ -86,18 +84,17 @@ class TestStoreBeanTest {
     runner
         .withBean(
             FailingOwnersTest.Hourly.class, () -> new FailingOwnersTest.Hourly(work, () -> {}))
-        .run(
-            context -> {
-              TestStore test = context.getBean(TestStore.class);
-              test.clock().advance(Duration.ofMinutes(90));
-              test.loseQuorum();
-              test.clock().advance(Duration.ofHours(1));
-              assertThat(hours).containsExactly(1L);
+        .run(context -> {
+          TestStore test = context.getBean(TestStore.class);
+          test.clock().advance(Duration.ofMinutes(90));
+          test.loseQuorum();
+          test.clock().advance(Duration.ofHours(1));
+          assertThat(hours).containsExactly(1L);
 
-              test.regainQuorum();
-              test.clock().advance(Duration.ofHours(1));
+          test.regainQuorum();
+          test.clock().advance(Duration.ofHours(1));
 
-              assertThat(hours).containsExactly(1L, 2L, 3L);
-            });
+          assertThat(hours).containsExactly(1L, 2L, 3L);
+        });
   }
 }

@@ -94,10 +94,9 @@ class TrainingRunTest {
 
     ReplistoreAutoConfigurationTest.RUNNER
         .withPropertyValues(member)
-        .run(
-            context ->
-                assertThat(context.getBean(ReplicatedStore.class).kv().get("written").utf8())
-                    .isEqualTo("at startup"));
+        .run(context ->
+            assertThat(context.getBean(ReplicatedStore.class).kv().get("written").utf8())
+                .isEqualTo("at startup"));
   }
 
   @Test
@@ -115,14 +114,13 @@ class TrainingRunTest {
   void stop_ofTheContext_leavesTheStoreOpen() {
     ApplicationContextRunner runner =
         ReplistoreAutoConfigurationTest.RUNNER.withPropertyValues(member());
-    runner.run(
-        context -> {
-          ReplicatedStore store = context.getBean(ReplicatedStore.class);
-          context.stop();
-          store.kv().put("a", "1");
-          context.start();
+    runner.run(context -> {
+      ReplicatedStore store = context.getBean(ReplicatedStore.class);
+      context.stop();
+      store.kv().put("a", "1");
+      context.start();
 
-          assertThat(store.kv().get("a").utf8()).isEqualTo("1");
-        });
+      assertThat(store.kv().get("a").utf8()).isEqualTo("1");
+    });
   }
 }

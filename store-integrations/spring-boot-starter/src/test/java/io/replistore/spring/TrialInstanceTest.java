@@ -148,14 +148,13 @@ class TrialInstanceTest {
               ReplicatedStore.class, () -> InMemoryStore.create(o -> o.ticker(new ManualTicker())))
           .withPropertyValues("replistore.config.prefix=/app/")
           .withUserConfiguration(Application.class)
-          .withInitializer(
-              context -> {
-                RandomValuePropertySource.addToEnvironment(context.getEnvironment());
-                context
-                    .getEnvironment()
-                    .getPropertySources()
-                    .addLast(new MapPropertySource("file", file));
-              });
+          .withInitializer(context -> {
+            RandomValuePropertySource.addToEnvironment(context.getEnvironment());
+            context
+                .getEnvironment()
+                .getPropertySources()
+                .addLast(new MapPropertySource("file", file));
+          });
 
   /** Puts or, for null, deletes a property, and returns the classes that this has instantiated. */
   private static List<String> change(ApplicationContext context, String name, String value) {
@@ -191,15 +190,14 @@ class TrialInstanceTest {
     "limit/size, Limit"
   })
   void putAndDelete_tryOnlyTheAffectedClass(String name, String type) {
-    runner.run(
-        context -> {
-          assertThat(change(context, name, "5")).containsExactly(type);
-          assertThat(isRejected(context)).isFalse();
-          assertThat(change(context, name, "5")).isEmpty();
-          assertThat(change(context, "my-caches/size", "1")).isEmpty();
-          assertThat(change(context, name, null)).containsExactly(type);
-          assertThat(isRejected(context)).isFalse();
-        });
+    runner.run(context -> {
+      assertThat(change(context, name, "5")).containsExactly(type);
+      assertThat(isRejected(context)).isFalse();
+      assertThat(change(context, name, "5")).isEmpty();
+      assertThat(change(context, "my-caches/size", "1")).isEmpty();
+      assertThat(change(context, name, null)).containsExactly(type);
+      assertThat(isRejected(context)).isFalse();
+    });
   }
 
   @ParameterizedTest
@@ -211,11 +209,10 @@ class TrialInstanceTest {
     "limit/size, 10, Limit"
   })
   void invalidValue_isRejected(String name, String value, String type) {
-    runner.run(
-        context -> {
-          assertThat(change(context, name, value)).containsExactly(type);
-          assertThat(isRejected(context)).isTrue();
-        });
+    runner.run(context -> {
+      assertThat(change(context, name, value)).containsExactly(type);
+      assertThat(isRejected(context)).isTrue();
+    });
   }
 
   @ParameterizedTest
@@ -238,10 +235,9 @@ class TrialInstanceTest {
   })
   void classThatNeedsCleanup_isCheckedWithoutAnInstance(
       String name, String value, boolean isInvalid) {
-    runner.run(
-        context -> {
-          assertThat(change(context, name, value)).isEmpty();
-          assertThat(isRejected(context)).isEqualTo(isInvalid);
-        });
+    runner.run(context -> {
+      assertThat(change(context, name, value)).isEmpty();
+      assertThat(isRejected(context)).isEqualTo(isInvalid);
+    });
   }
 }

@@ -54,15 +54,14 @@ class UnreadPropertiesTest {
 
   @Test
   void liveView_reportsWhatIsNotBound_andIgnoresTrailingNewlines() {
-    ReplistoreAutoConfigurationTest.MEMORY.run(
-        context -> {
-          ConfigView<Shop> view =
-              context.getBean(LiveConfigurations.class).view("/config/shop/", Shop.class);
-          assertThat(unreadAfterPuts(context)).containsExactly("other", "rtae", "units");
-          assertThat(view.value())
-              .extracting(Shop::rate, Shop::open, Shop::maxWait, Shop::unit)
-              .containsExactly(7, true, Duration.ofSeconds(1), TimeUnit.DAYS);
-        });
+    ReplistoreAutoConfigurationTest.MEMORY.run(context -> {
+      ConfigView<Shop> view =
+          context.getBean(LiveConfigurations.class).view("/config/shop/", Shop.class);
+      assertThat(unreadAfterPuts(context)).containsExactly("other", "rtae", "units");
+      assertThat(view.value())
+          .extracting(Shop::rate, Shop::open, Shop::maxWait, Shop::unit)
+          .containsExactly(7, true, Duration.ofSeconds(1), TimeUnit.DAYS);
+    });
   }
 
   @Test

@@ -81,11 +81,10 @@ class WorkerBeansTest {
     LeaderWorker leader(Coordination shared) {
       return shared
           .election("e")
-          .worker(
-              leadership -> {
-                calls.add("leader");
-                new CountDownLatch(1).await();
-              });
+          .worker(leadership -> {
+            calls.add("leader");
+            new CountDownLatch(1).await();
+          });
     }
 
     @Bean

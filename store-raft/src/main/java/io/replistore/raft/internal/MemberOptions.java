@@ -30,12 +30,11 @@ public record MemberOptions(
     }
     settings
         .get("tls.certificate", Path.class)
-        .map(
-            certificate ->
-                TlsConfig.pemFiles(
-                    certificate,
-                    settings.required("tls.private-key", Path.class, "tls.certificate"),
-                    settings.required("tls.trusted-ca", Path.class, "tls.certificate")))
+        .map(certificate ->
+            TlsConfig.pemFiles(
+                certificate,
+                settings.required("tls.private-key", Path.class, "tls.certificate"),
+                settings.required("tls.trusted-ca", Path.class, "tls.certificate")))
         .ifPresent(tls);
     settings.get("restore-from", Path.class).map(BackupFolder::new).ifPresent(restoreFrom);
   }

@@ -418,15 +418,14 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
   }
 
   private void restart(Runnable whileClosed) {
-    state.restartOn(
-        () -> {
-          disk.close();
-          whileClosed.run();
-          damage = null;
-          disk = openDisk();
-          sessions.ifPresent(recorded -> recorded.moveTo(disk.sessions()));
-          return reopenState();
-        });
+    state.restartOn(() -> {
+      disk.close();
+      whileClosed.run();
+      damage = null;
+      disk = openDisk();
+      sessions.ifPresent(recorded -> recorded.moveTo(disk.sessions()));
+      return reopenState();
+    });
     lifecycle.fire(Event.REOPEN);
     raftThreads = newRaftThreads();
     assembly = newAssembly();

@@ -121,12 +121,11 @@ record NodeWiring(
     created.refreshSnapshotsBy(snapshots::refresh);
     created.fitness().reportOwn(() -> node.fitness().now().nanos());
     client.guardHistory(history);
-    client.observeHeartbeats(
-        (from, response) -> {
-          created.fitness().onResponse(from, response);
-          created.promises().onHeartbeatResponse(from, response);
-          control.onHeartbeatResponse();
-        });
+    client.observeHeartbeats((from, response) -> {
+      created.fitness().onResponse(from, response);
+      created.promises().onHeartbeatResponse(from, response);
+      control.onHeartbeatResponse();
+    });
     clusterId.onLoaded(
         loaded.bootstrapLog(created::currentTerm, base.disk().baseIndex()),
         !context.members().founders().isEmpty());

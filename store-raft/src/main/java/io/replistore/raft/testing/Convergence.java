@@ -39,10 +39,9 @@ record Convergence(List<TestMember> members, Duration timeout) {
     return known.stream()
         .filter(StoreStatus::isLeader)
         .max(Comparator.comparing(StoreStatus::term))
-        .flatMap(
-            leader ->
-                find(leader.member().name())
-                    .filter(member -> isKnown(leader, member, known, followers)));
+        .flatMap(leader ->
+            find(leader.member().name())
+                .filter(member -> isKnown(leader, member, known, followers)));
   }
 
   private static boolean isKnown(
@@ -138,11 +137,8 @@ record Convergence(List<TestMember> members, Duration timeout) {
   /** The state of each member, for the message of a failed test. */
   private String describe() {
     return members.stream()
-        .map(
-            member ->
-                member.name()
-                    + " "
-                    + member.status().map(Convergence::describe).orElse("not running"))
+        .map(member ->
+            member.name() + " " + member.status().map(Convergence::describe).orElse("not running"))
         .collect(Collectors.joining("; "));
   }
 

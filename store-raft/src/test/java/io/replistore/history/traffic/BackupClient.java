@@ -120,15 +120,14 @@ final class BackupClient extends Client {
   private static RangeResult response(Endpoint endpoint, Header header, Stream<KeyValue> entries) {
     List<KeyValue> written =
         entries
-            .map(
-                entry ->
-                    new KeyValue(
-                        entry.key(),
-                        endpoint.written(entry.value()),
-                        entry.createRevision(),
-                        entry.modRevision(),
-                        entry.version(),
-                        entry.lease()))
+            .map(entry ->
+                new KeyValue(
+                    entry.key(),
+                    endpoint.written(entry.value()),
+                    entry.createRevision(),
+                    entry.modRevision(),
+                    entry.version(),
+                    entry.lease()))
             .toList();
     return new RangeResult(header, written, false, written.size());
   }

@@ -23,14 +23,13 @@ final class BankClient extends Client {
   @Override
   void step() {
     read((Op.Range) Op.range(KeyRange.prefix(InvariantCheck.ACCOUNTS)))
-        .ifPresent(
-            accounts -> {
-              if (accounts.isEmpty()) {
-                open();
-              } else {
-                transfer(accounts);
-              }
-            });
+        .ifPresent(accounts -> {
+          if (accounts.isEmpty()) {
+            open();
+          } else {
+            transfer(accounts);
+          }
+        });
   }
 
   private static String account(int number) {

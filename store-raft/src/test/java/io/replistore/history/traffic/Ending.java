@@ -74,16 +74,15 @@ public final class Ending {
     await("a read of everything")
         .pollDelay(Duration.ZERO)
         .pollInterval(POLL)
-        .until(
-            () -> {
-              for (String name : members.names()) {
-                last[0] = members.find(name).map(this::query).orElse(null);
-                if (last[0] != null && last[0].isOk()) {
-                  return true;
-                }
-              }
-              return false;
-            });
+        .until(() -> {
+          for (String name : members.names()) {
+            last[0] = members.find(name).map(this::query).orElse(null);
+            if (last[0] != null && last[0].isOk()) {
+              return true;
+            }
+          }
+          return false;
+        });
     return (RangeResult) last[0].result();
   }
 

@@ -33,12 +33,11 @@ final class KeySpaceClient extends RecipeClient {
     lists
         .longer(found.map(entry -> Tags.content(space.valueOf(entry.value()))), tag)
         .map(list -> Tags.value(tag, list))
-        .ifPresent(
-            value ->
-                change(
-                    incarnation,
-                    () -> space.compareAndSet(name, read, value).orElseThrow(this::rejected),
-                    List.of(Op.put(space.keyOf(name), space.valueOf(value)))));
+        .ifPresent(value ->
+            change(
+                incarnation,
+                () -> space.compareAndSet(name, read, value).orElseThrow(this::rejected),
+                List.of(Op.put(space.keyOf(name), space.valueOf(value)))));
   }
 
   private ConflictException rejected() {

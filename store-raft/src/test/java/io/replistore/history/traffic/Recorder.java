@@ -102,12 +102,11 @@ public final class Recorder {
         .filter(lease -> !lease.isNone())
         .distinct()
         .map(restored.store().leases()::timeToLive)
-        .forEach(
-            lease ->
-                begin(
-                    restored,
-                    new Request.Grant(lease.granted()),
-                    new Lease(lease.header(), lease.id(), lease.granted())));
+        .forEach(lease ->
+            begin(
+                restored,
+                new Request.Grant(lease.granted()),
+                new Lease(lease.header(), lease.id(), lease.granted())));
   }
 
   private void begin(Endpoint restored, Request request, Result result) {

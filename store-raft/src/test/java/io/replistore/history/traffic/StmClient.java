@@ -32,12 +32,11 @@ final class StmClient extends RecipeClient {
         () ->
             recipes
                 .stm()
-                .run(
-                    tx -> {
-                      written.clear(); // of an attempt that conflicted
-                      written.addAll(add(tx, accounts, String.valueOf(from), tag, -amount));
-                      written.addAll(add(tx, accounts, String.valueOf(to), tag, amount));
-                    })
+                .run(tx -> {
+                  written.clear(); // of an attempt that conflicted
+                  written.addAll(add(tx, accounts, String.valueOf(from), tag, -amount));
+                  written.addAll(add(tx, accounts, String.valueOf(to), tag, amount));
+                })
                 .revision(),
         written);
   }

@@ -41,11 +41,10 @@ public final class Traffic {
 
   /** Wakes all clients, and lets each omit its next {@code steps} pauses. */
   public void burst(int steps) {
-    threads.forEach(
-        (client, thread) -> {
-          client.burst(steps);
-          LockSupport.unpark(thread);
-        });
+    threads.forEach((client, thread) -> {
+      client.burst(steps);
+      LockSupport.unpark(thread);
+    });
   }
 
   /** Lets every client finish its current step, and waits for that. */

@@ -93,16 +93,14 @@ class CallbackFailuresTest {
             .stream()
             .map(JavaClass::reflect)
             .filter(type -> Modifier.isPublic(type.getModifiers()))
-            .flatMap(
-                type ->
-                    Stream.<Executable>concat(
-                        Stream.of(type.getDeclaredMethods()), Stream.of(type.getConstructors())))
+            .flatMap(type ->
+                Stream.<Executable>concat(
+                    Stream.of(type.getDeclaredMethods()), Stream.of(type.getConstructors())))
             .filter(method -> Modifier.isPublic(method.getModifiers()) && !method.isSynthetic())
-            .forEach(
-                method ->
-                    Stream.of(method.getParameterTypes())
-                        .filter(CallbackFailuresTest::isCallback)
-                        .forEach(type -> callbacks.add(nameOf(type, method))));
+            .forEach(method ->
+                Stream.of(method.getParameterTypes())
+                    .filter(CallbackFailuresTest::isCallback)
+                    .forEach(type -> callbacks.add(nameOf(type, method))));
 
     Stream<Row> rows = Stream.concat(rows().stream(), Stream.of(MemberRows.withSocket(directory)));
     assertThat(rows.flatMap(row -> row.callbacks().stream()).distinct())

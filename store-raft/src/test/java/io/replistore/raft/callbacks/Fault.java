@@ -73,11 +73,10 @@ final class Fault {
   void awaitFurtherCall(Runnable cause) {
     for (int round = 0; round < 2; round++) {
       int before = round == 0 ? 0 : calls.get();
-      until(
-          () -> {
-            cause.run();
-            return calls.get() > before;
-          });
+      until(() -> {
+        cause.run();
+        return calls.get() > before;
+      });
     }
   }
 

@@ -67,12 +67,8 @@ final class FunctionRows {
               ConfigView<String> view =
                   store.coordination().config("/c/", values -> values.text("a", ""));
               fault.assertPassedOn(() -> view.change(edit -> fault.raise()));
-              fault.assertPassedOn(
-                  () ->
-                      store
-                          .coordination()
-                          .admin()
-                          .change("/c/", Revision.ZERO, edit -> fault.raise()));
+              fault.assertPassedOn(() ->
+                  store.coordination().admin().change("/c/", Revision.ZERO, edit -> fault.raise()));
               assertThat(view.change(edit -> edit.put("a", "b")).value()).isEqualTo("b");
             }),
         row(
@@ -125,11 +121,10 @@ final class FunctionRows {
             (store, fault) -> {
               store.kv().put("/k/a", "b");
               ViewSnapshot snapshot = store.watch().view(KeyRange.prefix("/k/")).ready().join();
-              fault.assertPassedOn(
-                  () ->
-                      snapshot
-                          .asMap(Bytes::utf8, key -> key.utf8(), entry -> fault.raise())
-                          .firstEntry());
+              fault.assertPassedOn(() ->
+                  snapshot
+                      .asMap(Bytes::utf8, key -> key.utf8(), entry -> fault.raise())
+                      .firstEntry());
             }),
         row(
             "StoredList.mapped",
@@ -163,9 +158,8 @@ final class FunctionRows {
 
     store.kv().put("/c/a", "bad");
 
-    until(
-        () ->
-            view.rejected().isPresent() && store.status().alarms().contains(Alarm.CONFIG_REJECTED));
+    until(() ->
+        view.rejected().isPresent() && store.status().alarms().contains(Alarm.CONFIG_REJECTED));
     ConfigView<String> later = store.coordination().config("/c/", reader);
     Thread.interrupted();
     assertThat(later.value()).isEqualTo("good");

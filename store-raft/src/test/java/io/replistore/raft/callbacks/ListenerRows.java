@@ -179,10 +179,8 @@ final class ListenerRows {
               @Override
               public void onDown(ServiceInstance instance) {}
             });
-    fault.awaitFurtherCall(
-        () ->
-            registry.register(
-                new ServiceInstance("s", "" + NUMBERS.incrementAndGet(), "a", Map.of())));
+    fault.awaitFurtherCall(() ->
+        registry.register(new ServiceInstance("s", "" + NUMBERS.incrementAndGet(), "a", Map.of())));
   }
 
   static KeySpaceWatcher<String, String> onChanges(Consumer<KeyChange<String, String>> action) {

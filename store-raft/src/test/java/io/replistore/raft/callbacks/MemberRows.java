@@ -148,13 +148,12 @@ final class MemberRows {
     server.setUseClientMode(false);
 
     Throwable thrown =
-        Fault.thrownBy(
-            () -> {
-              for (int flight = 0; flight < 20; flight++) {
-                send(client, server);
-                send(server, client);
-              }
-            });
+        Fault.thrownBy(() -> {
+          for (int flight = 0; flight < 20; flight++) {
+            send(client, server);
+            send(server, client);
+          }
+        });
 
     assertThat(thrown).isInstanceOf(SSLHandshakeException.class);
     fault.assertIsCauseOf(thrown);

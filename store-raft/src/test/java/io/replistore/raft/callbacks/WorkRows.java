@@ -104,11 +104,10 @@ final class WorkRows {
   private static void schedule(ReplicatedStore store, Fault fault) {
     AtomicReference<String> calendar = new AtomicReference<>("bad");
     Schedule schedule =
-        Schedule.of(
-            after -> {
-              fault.parse(calendar.get());
-              return Instant.ofEpochMilli((after.toEpochMilli() / 20 + 1) * 20);
-            });
+        Schedule.of(after -> {
+          fault.parse(calendar.get());
+          return Instant.ofEpochMilli((after.toEpochMilli() / 20 + 1) * 20);
+        });
     fault.assertCauses(() -> store.coordination().schedule("report", schedule, run -> {}));
 
     calendar.set("good");

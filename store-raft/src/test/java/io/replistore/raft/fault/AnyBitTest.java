@@ -39,11 +39,10 @@ class AnyBitTest {
   void open_anyBitIsFlipped_isDetectedOrHarmless() throws IOException {
     Long one = Long.getLong("replistore.seed");
     try (TestCluster cluster =
-        TestCluster.open(
-            o ->
-                o.directory(directory.resolve("live"))
-                    .awaitTimeout(Duration.ofMinutes(1))
-                    .config(c -> c.snapshotEntries(25)))) {
+        TestCluster.open(o ->
+            o.directory(directory.resolve("live"))
+                .awaitTimeout(Duration.ofMinutes(1))
+                .config(c -> c.snapshotEntries(25)))) {
       TestMember member = fill(cluster);
       List<KeyValue> expected = content(cluster.leader());
       Path files = directory.resolve("live").resolve(member.name());

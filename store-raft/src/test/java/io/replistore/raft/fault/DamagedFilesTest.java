@@ -48,14 +48,11 @@ class DamagedFilesTest {
    */
   private void open(int snapshotEntries) {
     cluster =
-        TestCluster.open(
-            o ->
-                o.directory(directory)
-                    .awaitTimeout(TIMEOUT)
-                    .config(
-                        c ->
-                            c.snapshotEntries(snapshotEntries)
-                                .corruptionCheckInterval(Duration.ZERO)));
+        TestCluster.open(o ->
+            o.directory(directory)
+                .awaitTimeout(TIMEOUT)
+                .config(c ->
+                    c.snapshotEntries(snapshotEntries).corruptionCheckInterval(Duration.ZERO)));
     cluster.leader().store().kv().put(KEY, Bytes.of(VALUE));
     cluster.awaitConverged();
   }
@@ -75,11 +72,10 @@ class DamagedFilesTest {
     await()
         .atMost(TIMEOUT)
         .ignoreException(UnavailableException.class)
-        .until(
-            () -> {
-              cluster.leader().store().cluster().transferLeadership(id);
-              return cluster.leader().equals(member);
-            });
+        .until(() -> {
+          cluster.leader().store().cluster().transferLeadership(id);
+          return cluster.leader().equals(member);
+        });
   }
 
   private TestMember follower() {
@@ -143,11 +139,10 @@ class DamagedFilesTest {
     await()
         .atMost(TIMEOUT)
         .ignoreExceptionsInstanceOf(StoreException.class) // of the member that is just stopping
-        .until(
-            () -> {
-              putMany(cluster.leader(), 10);
-              return damaged.store().status().failure().isPresent();
-            });
+        .until(() -> {
+          putMany(cluster.leader(), 10);
+          return damaged.store().status().failure().isPresent();
+        });
 
     awaitCorruption(damaged);
     assertOthersServe(damaged);
@@ -229,17 +224,16 @@ class DamagedFilesTest {
   private void awaitFreshSnapshot(TestMember leader, int snapshotEntries) {
     await()
         .atMost(TIMEOUT)
-        .until(
-            () -> {
-              var metrics = leader.store().metrics();
-              int since = (int) (metrics.appliedIndex() - metrics.snapshots().lastIndex());
-              if (metrics.snapshots().made() > 1 && since < snapshotEntries / 3) {
-                return true;
-              }
-              // A few more, as entries that Raft writes for itself do not count.
-              putMany(leader, snapshotEntries + 3 - since);
-              return false;
-            });
+        .until(() -> {
+          var metrics = leader.store().metrics();
+          int since = (int) (metrics.appliedIndex() - metrics.snapshots().lastIndex());
+          if (metrics.snapshots().made() > 1 && since < snapshotEntries / 3) {
+            return true;
+          }
+          // A few more, as entries that Raft writes for itself do not count.
+          putMany(leader, snapshotEntries + 3 - since);
+          return false;
+        });
   }
 
   @Test

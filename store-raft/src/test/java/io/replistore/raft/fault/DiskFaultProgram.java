@@ -69,11 +69,10 @@ final class DiskFaultProgram {
       List<TestMember> others = List.of(members.member("a"), members.member("b"));
       await()
           .atMost(TIMEOUT)
-          .until(
-              () -> {
-                others.get(0).store().kv().put("/more", "1");
-                return liar.store().status().failure().isPresent();
-              });
+          .until(() -> {
+            others.get(0).store().kv().put("/more", "1");
+            return liar.store().status().failure().isPresent();
+          });
       liar.stop();
       disks.end();
       disk.restorePower();
@@ -96,9 +95,8 @@ final class DiskFaultProgram {
   private static void stall(Path directory) throws IOException {
     Path cluster = directory.resolve("cluster");
     try (TestCluster members =
-        TestCluster.open(
-            o ->
-                o.directory(cluster).awaitTimeout(TIMEOUT).config(c -> c.memoryBytes(128 << 20)))) {
+        TestCluster.open(o ->
+            o.directory(cluster).awaitTimeout(TIMEOUT).config(c -> c.memoryBytes(128 << 20)))) {
       DiskFaults disks = DiskFaults.ofThisProcess();
       TestMember leader = members.leader();
       TestMember follower = members.followers().get(0);

@@ -68,14 +68,12 @@ class FaultRunTest {
             PLAN.faults(), Duration.ofSeconds(2), PLAN.pause(), PLAN.leaseTtl(), PLAN.restart());
     Report report =
         new FaultRun(seed, longer)
-            .on(
-                run ->
-                    new InProcessCluster(
-                        run,
-                        o ->
-                            o.size(5)
-                                .config(
-                                    c -> c.voters(3).autopilotGracePeriod(Duration.ofSeconds(1)))));
+            .on(run ->
+                new InProcessCluster(
+                    run,
+                    o ->
+                        o.size(5)
+                            .config(c -> c.voters(3).autopilotGracePeriod(Duration.ofSeconds(1)))));
 
     assertThat(report.violated()).as("seed %s: %s", seed, report).isEmpty();
     assertThat(report.checks(Check.K3)).as("operations with a revision").isGreaterThan(100);

@@ -69,13 +69,11 @@ class FullDiskTest {
   private void fillAndFree(int size) throws IOException {
     try (LoopDisk disk = LoopDisk.create(directory);
         TestCluster cluster =
-            TestCluster.open(
-                o ->
-                    o.size(size)
-                        .directory(disk.root())
-                        .awaitTimeout(TIMEOUT)
-                        .config(
-                            c -> c.snapshotEntries(500).requestTimeout(Duration.ofSeconds(3))))) {
+            TestCluster.open(o ->
+                o.size(size)
+                    .directory(disk.root())
+                    .awaitTimeout(TIMEOUT)
+                    .config(c -> c.snapshotEntries(500).requestTimeout(Duration.ofSeconds(3))))) {
       for (int i = 0; i < 1_200; i++) {
         write(cluster.members().get(i % size).store());
       }
@@ -126,12 +124,11 @@ class FullDiskTest {
     try (LoopDisk disk =
             LoopDisk.create(directory.resolve("image"), directory.resolve("disk"), 48 << 20);
         TestCluster cluster =
-            TestCluster.open(
-                o ->
-                    o.size(1)
-                        .directory(disk.root())
-                        .awaitTimeout(TIMEOUT)
-                        .config(c -> options.apply(c.requestTimeout(TIMEOUT))))) {
+            TestCluster.open(o ->
+                o.size(1)
+                    .directory(disk.root())
+                    .awaitTimeout(TIMEOUT)
+                    .config(c -> options.apply(c.requestTimeout(TIMEOUT))))) {
       ReplicatedStore store = cluster.members().get(0).store();
       // A merge can cause a brief rejection before the volume is full.
       await()
@@ -143,10 +140,9 @@ class FullDiskTest {
 
       await()
           .atMost(TIMEOUT)
-          .until(
-              () ->
-                  store.monitoring().diskFreeBytes().orElse(0) > 20 << 20
-                      && store.cluster().localHealth().healthy());
+          .until(() ->
+              store.monitoring().diskFreeBytes().orElse(0) > 20 << 20
+                  && store.cluster().localHealth().healthy());
       store.kv().put("after", "1");
     }
   }

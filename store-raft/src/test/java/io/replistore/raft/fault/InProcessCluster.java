@@ -39,18 +39,13 @@ final class InProcessCluster implements FaultCluster {
   InProcessCluster(FaultRun run, UnaryOperator<TestClusterOptions> options) {
     this.run = run;
     this.cluster =
-        TestCluster.open(
-            o ->
-                options.apply(
-                    o.awaitTimeout(TIMEOUT)
-                        .config(
-                            c ->
-                                c.snapshotEntries(SNAPSHOT_ENTRIES)
-                                    .electionTimeout(ELECTION_TIMEOUT)
-                                    .limits(
-                                        StoreLimits.builder()
-                                            .leaseTtlMin(LEASE_TTL_MIN)
-                                            .build()))));
+        TestCluster.open(o ->
+            options.apply(
+                o.awaitTimeout(TIMEOUT)
+                    .config(c ->
+                        c.snapshotEntries(SNAPSHOT_ENTRIES)
+                            .electionTimeout(ELECTION_TIMEOUT)
+                            .limits(StoreLimits.builder().leaseTtlMin(LEASE_TTL_MIN).build()))));
     cluster.members().forEach(this::opened);
   }
 

@@ -141,14 +141,13 @@ final class ProcessCluster implements FaultCluster {
     names().stream()
         .filter(name -> !open.containsKey(name))
         .forEach(name -> starting.put(name, launch(name)));
-    starting.forEach(
-        (name, process) -> {
-          ProcessEndpoint endpoint =
-              new ProcessEndpoint(new Incarnation(name, ++incarnations), process);
-          open.put(name, endpoint);
-          process.awaitReady();
-          run.wholeWatches().opened(endpoint);
-        });
+    starting.forEach((name, process) -> {
+      ProcessEndpoint endpoint =
+          new ProcessEndpoint(new Incarnation(name, ++incarnations), process);
+      open.put(name, endpoint);
+      process.awaitReady();
+      run.wholeWatches().opened(endpoint);
+    });
   }
 
   private void kill(String name) {

@@ -30,12 +30,11 @@ class BusyReplicatorTest {
         replicators.getReplicator(PeerIds.of(Incarnation.first(id(cluster.followers().get(0)))));
     CompletableFuture<Void> isSent = new CompletableFuture<>();
     CompletableFuture<Void> sending =
-        OwnThread.run(
-            () -> {
-              busy.lock();
-              isSent.join();
-              busy.unlock();
-            });
+        OwnThread.run(() -> {
+          busy.lock();
+          isSent.join();
+          busy.unlock();
+        });
     await().until(busy::isLocked);
 
     CompletableFuture<T> called = OwnThread.call(call::get);

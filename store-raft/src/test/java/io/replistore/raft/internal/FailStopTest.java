@@ -79,33 +79,22 @@ class FailStopTest {
 
   @Test
   void raftTimer_taskThrowsError_memberStops() {
-    assertStopsAfterErrorOn(
-        (member, task) -> {
-          var unused =
-              member.node().get().node().getTimerManager().schedule(task, 0, TimeUnit.SECONDS);
-        });
+    assertStopsAfterErrorOn((member, task) -> {
+      var unused = member.node().get().node().getTimerManager().schedule(task, 0, TimeUnit.SECONDS);
+    });
   }
 
   @Test
   void pool_taskThrowsError_memberStops() {
-    assertStopsAfterErrorOn(
-        (member, task) ->
-            member
-                .node()
-                .get()
-                .node()
-                .getOptions()
-                .getAppendEntriesExecutors()
-                .next()
-                .execute(task));
+    assertStopsAfterErrorOn((member, task) ->
+        member.node().get().node().getOptions().getAppendEntriesExecutors().next().execute(task));
   }
 
   @Test
   void sharedPool_taskThrowsError_memberStops() {
-    assertStopsAfterErrorOn(
-        (member, task) -> {
-          var unused = ThreadPoolsFactory.runInThread("fail-stop", task);
-        });
+    assertStopsAfterErrorOn((member, task) -> {
+      var unused = ThreadPoolsFactory.runInThread("fail-stop", task);
+    });
   }
 
   private void assertStopsAfterErrorOn(BiConsumer<RaftMember, Runnable> executor) {

@@ -66,11 +66,10 @@ class InlineAppendTest {
   @Test
   void put_small_isAppendedByTheNetworkThread() {
     await()
-        .untilAsserted(
-            () -> {
-              store.kv().put("k", "v");
-              assertThat(appenders).contains(NETWORK);
-            });
+        .untilAsserted(() -> {
+          store.kv().put("k", "v");
+          assertThat(appenders).contains(NETWORK);
+        });
   }
 
   @Test
@@ -92,11 +91,10 @@ class InlineAppendTest {
   void logAndApplyThreads_areIdle_parkWithoutAMonitor() {
     for (String name : List.of("JRaft-LogManager-Disruptor", "JRaft-FSMCaller-Disruptor")) {
       await()
-          .until(
-              () ->
-                  Thread.getAllStackTraces().keySet().stream()
-                      .filter(thread -> thread.getName().startsWith(name))
-                      .anyMatch(thread -> LockSupport.getBlocker(thread) instanceof ParkingWait));
+          .until(() ->
+              Thread.getAllStackTraces().keySet().stream()
+                  .filter(thread -> thread.getName().startsWith(name))
+                  .anyMatch(thread -> LockSupport.getBlocker(thread) instanceof ParkingWait));
     }
   }
 
@@ -133,19 +131,17 @@ class InlineAppendTest {
   void put_outOfMemoryWhileAppending_memberStops() {
     node.progress()
         .log()
-        .addLastLogIndexListener(
-            index -> {
-              if (Thread.currentThread().getName().equals(NETWORK)) {
-                throw new OutOfMemoryError("on purpose");
-              }
-            });
+        .addLastLogIndexListener(index -> {
+          if (Thread.currentThread().getName().equals(NETWORK)) {
+            throw new OutOfMemoryError("on purpose");
+          }
+        });
 
     await()
-        .until(
-            () -> {
-              var unused = store.async().kv().put("k", "next");
-              return store.status().role() == Role.STOPPED;
-            });
+        .until(() -> {
+          var unused = store.async().kv().put("k", "next");
+          return store.status().role() == Role.STOPPED;
+        });
     assertThatThrownBy(() -> store.kv().put("k", "later"))
         .isInstanceOf(MemoryExhaustedException.class);
   }

@@ -75,11 +75,10 @@ class InternalErrorTest {
     CompletableFuture<Void> release = new CompletableFuture<>();
     node.progress()
         .applier()
-        .addLastAppliedLogIndexListener(
-            index -> {
-              isBusy.set(true);
-              release.join();
-            });
+        .addLastAppliedLogIndexListener(index -> {
+          isBusy.set(true);
+          release.join();
+        });
 
     try {
       store("a").kv().put("k", "v");
@@ -111,10 +110,9 @@ class InternalErrorTest {
           .get()
           .progress()
           .applier()
-          .addLastAppliedLogIndexListener(
-              index -> {
-                throw new IllegalStateException("on purpose");
-              });
+          .addLastAppliedLogIndexListener(index -> {
+            throw new IllegalStateException("on purpose");
+          });
       var unused = store("a").async().kv().put("next", name);
       await().atMost(TIMEOUT).until(() -> store(name).status().role() == Role.STOPPED);
 
@@ -126,11 +124,10 @@ class InternalErrorTest {
     }
     await()
         .atMost(TIMEOUT)
-        .untilAsserted(
-            () ->
-                assertThat(store("a").cluster().localHealth().reason())
-                    .contains("restart it")
-                    .doesNotContain("recover"));
+        .untilAsserted(() ->
+            assertThat(store("a").cluster().localHealth().reason())
+                .contains("restart it")
+                .doesNotContain("recover"));
 
     for (String name : List.of("b", "c")) {
       store(name).close();

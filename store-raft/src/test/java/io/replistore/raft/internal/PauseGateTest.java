@@ -21,11 +21,10 @@ class PauseGateTest {
 
   private Thread passer() {
     Thread thread =
-        new Thread(
-            () -> {
-              gate.pass();
-              passed.countDown();
-            });
+        new Thread(() -> {
+          gate.pass();
+          passed.countDown();
+        });
     thread.start();
     return thread;
   }
@@ -36,12 +35,11 @@ class PauseGateTest {
 
   private static void awaitAtTheGate(String threadName) {
     await()
-        .until(
-            () ->
-                Thread.getAllStackTraces().entrySet().stream()
-                    .filter(thread -> thread.getKey().getName().equals(threadName))
-                    .flatMap(thread -> Stream.of(thread.getValue()))
-                    .anyMatch(frame -> frame.getClassName().equals(PauseGate.class.getName())));
+        .until(() ->
+            Thread.getAllStackTraces().entrySet().stream()
+                .filter(thread -> thread.getKey().getName().equals(threadName))
+                .flatMap(thread -> Stream.of(thread.getValue()))
+                .anyMatch(frame -> frame.getClassName().equals(PauseGate.class.getName())));
   }
 
   @Test

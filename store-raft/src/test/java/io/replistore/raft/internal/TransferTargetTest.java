@@ -68,13 +68,11 @@ class TransferTargetTest {
   /** The threads that are transferring leadership. */
   private static Stream<String> waiting() {
     return Thread.getAllStackTraces().entrySet().stream()
-        .filter(
-            thread ->
-                Stream.of(thread.getValue())
-                    .anyMatch(
-                        call ->
-                            call.getClassName().equals(GuardedNode.class.getName())
-                                && call.getMethodName().equals("transferLeadershipTo")))
+        .filter(thread ->
+            Stream.of(thread.getValue())
+                .anyMatch(call ->
+                    call.getClassName().equals(GuardedNode.class.getName())
+                        && call.getMethodName().equals("transferLeadershipTo")))
         .map(thread -> thread.getKey().getName());
   }
 }

@@ -87,11 +87,10 @@ class DataRecipesOnClusterTest {
       long from = random.nextInt(ACCOUNTS);
       long to = random.nextInt(ACCOUNTS);
       try {
-        stm.run(
-            tx -> {
-              tx.put(accounts, from, tx.get(accounts, from).orElseThrow() - 1);
-              tx.put(accounts, to, tx.get(accounts, to).orElseThrow() + 1);
-            });
+        stm.run(tx -> {
+          tx.put(accounts, from, tx.get(accounts, from).orElseThrow() - 1);
+          tx.put(accounts, to, tx.get(accounts, to).orElseThrow() + 1);
+        });
       } catch (UnavailableException | IndeterminateException e) {
         continue; // applied atomically or not at all; either is fine
       }

@@ -46,11 +46,10 @@ class RegistryAtScaleTest {
   @BeforeEach
   void open(@TempDir Path directory) {
     cluster =
-        TestCluster.open(
-            o ->
-                (FULL ? o.directory(directory) : o)
-                    .awaitTimeout(TIMEOUT)
-                    .config(c -> c.requestTimeout(Duration.ofSeconds(5))));
+        TestCluster.open(o ->
+            (FULL ? o.directory(directory) : o)
+                .awaitTimeout(TIMEOUT)
+                .config(c -> c.requestTimeout(Duration.ofSeconds(5))));
   }
 
   @AfterEach
@@ -88,12 +87,11 @@ class RegistryAtScaleTest {
     for (int i = 0; i < COUNT; i++) {
       ServiceRegistry registry = registry(members.get(i % members.size()));
       ServiceInstance instance = ServiceInstance.of("orders", "10.0.0.1:8080").id("i" + i);
-      application.execute(
-          () -> {
-            Registration registration = registry.register(instance, o -> o.ttl(TTL).retrying());
-            registration.addListener(state -> losses.addAndGet(state == State.REJOINING ? 1 : 0));
-            registrations.add(registration);
-          });
+      application.execute(() -> {
+        Registration registration = registry.register(instance, o -> o.ttl(TTL).retrying());
+        registration.addListener(state -> losses.addAndGet(state == State.REJOINING ? 1 : 0));
+        registrations.add(registration);
+      });
     }
   }
 
@@ -103,11 +101,10 @@ class RegistryAtScaleTest {
     await()
         .atMost(TIMEOUT)
         .ignoreExceptionsMatching(RegistryAtScaleTest::isTransient)
-        .until(
-            () -> {
-              old.store().cluster().transferLeadership(target);
-              return true;
-            });
+        .until(() -> {
+          old.store().cluster().transferLeadership(target);
+          return true;
+        });
     cluster.leaderOtherThan(old);
   }
 
@@ -124,15 +121,14 @@ class RegistryAtScaleTest {
         .atMost(TIMEOUT)
         .pollInterval(Duration.ofMillis(FULL ? 500 : 100))
         .ignoreExceptionsMatching(RegistryAtScaleTest::isTransient)
-        .untilAsserted(
-            () -> {
-              int leases = countLeases();
-              assertThat(registrations.stream().filter(r -> r.state() == State.REGISTERED).count())
-                  .as("registered after: %s", phase)
-                  .isEqualTo(COUNT);
-              assertThat(registry(cluster.leader()).discover("orders").size()).isEqualTo(COUNT);
-              assertThat(leases).as("leases after: %s", phase).isEqualTo(COUNT);
-            });
+        .untilAsserted(() -> {
+          int leases = countLeases();
+          assertThat(registrations.stream().filter(r -> r.state() == State.REGISTERED).count())
+              .as("registered after: %s", phase)
+              .isEqualTo(COUNT);
+          assertThat(registry(cluster.leader()).discover("orders").size()).isEqualTo(COUNT);
+          assertThat(leases).as("leases after: %s", phase).isEqualTo(COUNT);
+        });
     System.out.printf(
         "%s: %d registered after %.1f s; lost meanwhile: %d; leases at most: %d%n",
         phase, COUNT, (System.nanoTime() - begin) / 1e9, losses.getAndSet(0), leasesMax.get());

@@ -132,12 +132,11 @@ class TestClusterTest {
 
     // A pool terminates slightly before its last thread exits.
     await()
-        .untilAsserted(
-            () ->
-                assertThat(Thread.getAllStackTraces().keySet())
-                    .filteredOn(thread -> !before.contains(thread))
-                    .extracting(Thread::getName)
-                    .allMatch(name -> name.matches(OF_THE_JVM)));
+        .untilAsserted(() ->
+            assertThat(Thread.getAllStackTraces().keySet())
+                .filteredOn(thread -> !before.contains(thread))
+                .extracting(Thread::getName)
+                .allMatch(name -> name.matches(OF_THE_JVM)));
     assertThatThrownBy(leader::store).isInstanceOf(MemberStateException.class);
   }
 

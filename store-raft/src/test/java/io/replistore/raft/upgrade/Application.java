@@ -138,10 +138,8 @@ public final class Application {
 
   private static <T> void concurrently(Stream<T> items, Consumer<T> action) {
     items
-        .map(
-            item ->
-                CompletableFuture.runAsync(
-                    () -> action.accept(item), task -> new Thread(task).start()))
+        .map(item ->
+            CompletableFuture.runAsync(() -> action.accept(item), task -> new Thread(task).start()))
         .toList()
         .forEach(CompletableFuture::join);
   }

@@ -107,11 +107,10 @@ enum HeldState {
       PartitionGroup group = turn.session().partitions("p", 4);
       turn.keep(group.join("joiner", new Idle())::close);
       await()
-          .untilAsserted(
-              () ->
-                  assertThat(group.owners().values())
-                      .extracting(owner -> owner.value().utf8())
-                      .containsExactlyInAnyOrder("holder", "holder", "joiner", "joiner"));
+          .untilAsserted(() ->
+              assertThat(group.owners().values())
+                  .extracting(owner -> owner.value().utf8())
+                  .containsExactlyInAnyOrder("holder", "holder", "joiner", "joiner"));
     }
   },
   DOUBLE_BARRIER {

@@ -192,14 +192,13 @@ public final class ReleasedData {
   static List<String> content(ReplicatedStore store, List<Long> revisions) {
     List<String> lines =
         revisions.stream()
-            .flatMap(
-                at ->
-                    store
-                        .kv()
-                        .range(KeyRange.all(), o -> o.atRevision(Revision.of(at)))
-                        .keyValues()
-                        .stream()
-                        .map(entry -> line(at, entry)))
+            .flatMap(at ->
+                store
+                    .kv()
+                    .range(KeyRange.all(), o -> o.atRevision(Revision.of(at)))
+                    .keyValues()
+                    .stream()
+                    .map(entry -> line(at, entry)))
             .collect(Collectors.toList());
     long newest = revisions.get(0);
     lines.add(newest + " hash " + store.maintenance().hash(Revision.of(newest)).hash());

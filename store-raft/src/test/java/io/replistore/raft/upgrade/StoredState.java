@@ -217,10 +217,9 @@ enum StoredState {
         String copies =
             isInHistory ? "/coordination-history/config/c%2F/valid/" : "/coordination/config/";
         await()
-            .until(
-                () ->
-                    kv.range(KeyRange.prefix(copies)).keyValues().stream()
-                        .anyMatch(copy -> copy.modRevision().value() > changed));
+            .until(() ->
+                kv.range(KeyRange.prefix(copies)).keyValues().stream()
+                    .anyMatch(copy -> copy.modRevision().value() > changed));
         if (isInHistory && !turn.release().bothAreAtLeast("0.6.0")) {
           // A step of the rollback: earlier releases do not find that copy in the history.
           kv.put("c/turn", turn.value());
@@ -290,11 +289,10 @@ enum StoredState {
 
     private Optional<Duration> recordedInterval(Turn turn) {
       return job(turn)
-          .flatMap(
-              job ->
-                  job.lastRun()
-                      .flatMap(JobSummary.Run::end)
-                      .map(end -> Duration.between(end, job.nextRun().orElseThrow())));
+          .flatMap(job ->
+              job.lastRun()
+                  .flatMap(JobSummary.Run::end)
+                  .map(end -> Duration.between(end, job.nextRun().orElseThrow())));
     }
   },
   /** Each turn dismisses the failed run of the previous turn, and leaves another. */

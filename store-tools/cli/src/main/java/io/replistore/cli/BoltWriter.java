@@ -52,11 +52,10 @@ final class BoltWriter implements AutoCloseable {
   /** Writes the database and its digest to {@code target}. */
   void writeSnapshot(OutputStream target) throws IOException {
     Level buckets = new Level(Bolt.LEAF, Bolt.BUCKET);
-    roots.forEach(
-        (name, root) -> {
-          Bytes bucket = Bytes.copyOf(Bolt.allocate(Bolt.BUCKET_BYTES).putLong(0, root));
-          buckets.add(new Element(Bytes.utf8(name), bucket, 0));
-        });
+    roots.forEach((name, root) -> {
+      Bytes bucket = Bytes.copyOf(Bolt.allocate(Bolt.BUCKET_BYTES).putLong(0, root));
+      buckets.add(new Element(Bytes.utf8(name), bucket, 0));
+    });
     long root = buckets.finish();
     MessageDigest digest = Bolt.newDigest();
     OutputStream out = new DigestOutputStream(target, digest);

@@ -47,14 +47,13 @@ final class ByteText {
 
   private static void show(CharSequence text, IntPredicate isShown, StringBuilder shown) {
     text.codePoints()
-        .forEach(
-            c -> {
-              if (isShown.test(c)) {
-                shown.appendCodePoint(c);
-              } else {
-                escape(c, shown);
-              }
-            });
+        .forEach(c -> {
+          if (isShown.test(c)) {
+            shown.appendCodePoint(c);
+          } else {
+            escape(c, shown);
+          }
+        });
   }
 
   /** Whether {@code c} is printable and does not affect neighbouring characters. */

@@ -131,11 +131,10 @@ final class EtcdExport {
           reservedKeys++;
         }
       }
-      sorter.forEach(
-          (at, data) -> {
-            ByteBuffer place = data.asReadOnlyBuffer();
-            bucket.accept(at, Bytes.copyOf(records.read(place.getLong(), place.getInt())));
-          });
+      sorter.forEach((at, data) -> {
+        ByteBuffer place = data.asReadOnlyBuffer();
+        bucket.accept(at, Bytes.copyOf(records.read(place.getLong(), place.getInt())));
+      });
     }
   }
 

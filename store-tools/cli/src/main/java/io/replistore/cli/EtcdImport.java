@@ -147,14 +147,13 @@ final class EtcdImport {
   }
 
   private void forEachKey(Consumer<EtcdRecord> action) {
-    sorter.forEach(
-        (key, data) -> {
-          if (!data.isEmpty()) {
-            ByteBuffer in = data.asReadOnlyBuffer();
-            Extent record = new Extent(in.getLong(), in.getLong());
-            action.accept(EtcdRecord.read(database, Bytes.copyOf(in), record));
-          }
-        });
+    sorter.forEach((key, data) -> {
+      if (!data.isEmpty()) {
+        ByteBuffer in = data.asReadOnlyBuffer();
+        Extent record = new Extent(in.getLong(), in.getLong());
+        action.accept(EtcdRecord.read(database, Bytes.copyOf(in), record));
+      }
+    });
   }
 
   private void readMeta(String name, Bytes key, Extent value) {
@@ -263,15 +262,13 @@ final class EtcdImport {
 
   private void addTo(BlockBuilder blocks, Map<Bytes, Bytes> reserved) {
     forEachLease(blocks::add);
-    forEachKey(
-        record -> {
-          if (!isReserved(record.version())) {
-            blocks.add(record.withValue(database));
-          }
-        });
+    forEachKey(record -> {
+      if (!isReserved(record.version())) {
+        blocks.add(record.withValue(database));
+      }
+    });
     // Users have no revisions in etcd, so they become part of the last one.
-    reserved.forEach(
-        (key, value) ->
-            blocks.add(new KeyVersion(key, revision, nextSub++, false, revision, 1, 0, value)));
+    reserved.forEach((key, value) ->
+        blocks.add(new KeyVersion(key, revision, nextSub++, false, revision, 1, 0, value)));
   }
 }

@@ -36,23 +36,22 @@ final class LeaseJoin implements AutoCloseable {
    * @param orphans gets each key of such a lease, and the ID
    */
   void forEach(Consumer<BackedUpLease> leases, ObjLongConsumer<Bytes> orphans) {
-    sorter.forEach(
-        (entry, ttl) -> {
-          ByteBuffer rest = entry.asReadOnlyBuffer();
-          long id = rest.getLong();
-          if (id != currentId) {
-            currentId = id;
-            isCurrentKnown = !ttl.isEmpty();
-            long millis =
-                isCurrentKnown
-                    ? ttl.asReadOnlyBuffer().getLong()
-                    : BackedUpLease.ASSUMED_TTL.toMillis();
-            leases.accept(new BackedUpLease(id, millis, 0));
-          }
-          if (!isCurrentKnown) {
-            orphans.accept(Bytes.copyOf(rest), id);
-          }
-        });
+    sorter.forEach((entry, ttl) -> {
+      ByteBuffer rest = entry.asReadOnlyBuffer();
+      long id = rest.getLong();
+      if (id != currentId) {
+        currentId = id;
+        isCurrentKnown = !ttl.isEmpty();
+        long millis =
+            isCurrentKnown
+                ? ttl.asReadOnlyBuffer().getLong()
+                : BackedUpLease.ASSUMED_TTL.toMillis();
+        leases.accept(new BackedUpLease(id, millis, 0));
+      }
+      if (!isCurrentKnown) {
+        orphans.accept(Bytes.copyOf(rest), id);
+      }
+    });
   }
 
   @Override

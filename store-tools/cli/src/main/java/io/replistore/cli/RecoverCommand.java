@@ -125,14 +125,13 @@ final class RecoverCommand implements Callable<Integer> {
             .filter(member -> member.id().equals(summary.member()))
             .map(Member::address)
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new InvalidArgumentException(
-                        "SOURCE",
-                        source.toString(),
-                        "must belong to a current member, but "
-                            + summary.member()
-                            + " is not one; save the data with 'replistore backup', and restore that file"));
+            .orElseThrow(() ->
+                new InvalidArgumentException(
+                    "SOURCE",
+                    source.toString(),
+                    "must belong to a current member, but "
+                        + summary.member()
+                        + " is not one; save the data with 'replistore backup', and restore that file"));
     RaftStoreConfig.Builder builder =
         RaftStoreConfig.builder()
             .clusterName(summary.cluster())

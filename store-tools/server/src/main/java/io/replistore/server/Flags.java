@@ -51,12 +51,11 @@ final class Flags {
    */
   static Flags of(List<String> arguments, Map<String, String> environment) {
     Map<String, String> values = new HashMap<>();
-    environment.forEach(
-        (name, value) -> {
-          if (name.startsWith(VARIABLE)) {
-            values.put(flagOf(name), value);
-          }
-        });
+    environment.forEach((name, value) -> {
+      if (name.startsWith(VARIABLE)) {
+        values.put(flagOf(name), value);
+      }
+    });
     values.putAll(parse(arguments));
     String path = values.getOrDefault(FILE, "");
     ConfigFile file = path.isEmpty() ? null : ConfigFile.read(path);
@@ -64,12 +63,11 @@ final class Flags {
     Flags flags = new Flags(file == null ? values : file.values(), file, unread);
     // Other programs set variables with the same prefix, such as an image version.
     Set<String> meant = file == null ? parse(arguments).keySet() : flags.names();
-    return flags.use(
-        () -> {
-          KnownFlags.check(meant);
-          KnownFlags.check(flags);
-          return flags;
-        });
+    return flags.use(() -> {
+      KnownFlags.check(meant);
+      KnownFlags.check(flags);
+      return flags;
+    });
   }
 
   private static String flagOf(String variable) {
@@ -87,11 +85,10 @@ final class Flags {
   private static List<String> overridden(Map<String, String> values) {
     return values.entrySet().stream()
         .filter(flag -> !flag.getKey().equals(FILE) && !flag.getValue().isEmpty())
-        .map(
-            flag ->
-                "--"
-                    + flag.getKey()
-                    + " from the command line or environment has no effect, because --config-file is set")
+        .map(flag ->
+            "--"
+                + flag.getKey()
+                + " from the command line or environment has no effect, because --config-file is set")
         .sorted()
         .toList();
   }

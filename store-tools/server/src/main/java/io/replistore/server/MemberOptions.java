@@ -267,12 +267,9 @@ final class MemberOptions {
       CertificateFiles.requireNone(flags, "peer", "--peer-cert-file and https:// peer URLs");
       PEER_CLIENT_FILES.stream()
           .filter(flags::has)
-          .forEach(
-              flag ->
-                  flags.warn(
-                      "--"
-                          + flag
-                          + " has no effect without --peer-cert-file and https:// peer URLs"));
+          .forEach(flag ->
+              flags.warn(
+                  "--" + flag + " has no effect without --peer-cert-file and https:// peer URLs"));
     }
     if (!Urls.isEncrypted(own)) {
       // An explicit http:// URL is the opt-in.

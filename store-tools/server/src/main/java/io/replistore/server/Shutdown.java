@@ -40,14 +40,13 @@ final class Shutdown {
     limit.setDaemon(true);
     limit.start();
     Runtime.getRuntime().addShutdownHook(new Thread(shutdown.begun::countDown, "begin-end"));
-    Thread.setDefaultUncaughtExceptionHandler(
-        (thread, failure) -> {
-          if (failure instanceof OutOfMemoryError) {
-            shutdown.fail("out of memory; increase the heap (-Xmx) and restart: " + failure);
-          }
-          System.err.print("Exception in thread \"" + thread.getName() + "\" ");
-          failure.printStackTrace();
-        });
+    Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> {
+      if (failure instanceof OutOfMemoryError) {
+        shutdown.fail("out of memory; increase the heap (-Xmx) and restart: " + failure);
+      }
+      System.err.print("Exception in thread \"" + thread.getName() + "\" ");
+      failure.printStackTrace();
+    });
     return shutdown;
   }
 

@@ -112,11 +112,10 @@ class ConfigFileTest {
             "name=a\ncors: b", "name: value",
             "name: 'a\ncors: b", "unclosed",
             "peer-transport-securty: &tls\n  cert-file: c", "not a section")
-        .forEach(
-            (text, cause) ->
-                assertThatThrownBy(() -> read("debug: true\n" + text))
-                    .isInstanceOf(UsageException.class)
-                    .hasMessageContainingAll("etcd.yml, line 2: ", cause));
+        .forEach((text, cause) ->
+            assertThatThrownBy(() -> read("debug: true\n" + text))
+                .isInstanceOf(UsageException.class)
+                .hasMessageContainingAll("etcd.yml, line 2: ", cause));
   }
 
   @Test
@@ -130,11 +129,10 @@ class ConfigFileTest {
             "Depth",
             "#".repeat(YamlFile.BYTES_MAX + 1),
             "1 MiB")
-        .forEach(
-            (text, cause) ->
-                assertThatThrownBy(() -> read(text))
-                    .isInstanceOf(UsageException.class)
-                    .hasMessageContaining(cause));
+        .forEach((text, cause) ->
+            assertThatThrownBy(() -> read(text))
+                .isInstanceOf(UsageException.class)
+                .hasMessageContaining(cause));
   }
 
   @Test
@@ -151,10 +149,8 @@ class ConfigFileTest {
   void read_treeThatWouldFillTheHeap_isRejected() {
     assertThatThrownBy(() -> read("x-a: [" + "a,".repeat(YamlFile.NODES_MAX) + "]"))
         .hasMessageContainingAll("etcd.yml, line 1", "50000 names and values");
-    assertThatThrownBy(
-            () ->
-                read(
-                    "%TAG !t! " + "t".repeat(9999) + "\n---\nx-a: [" + "!t!a a,".repeat(200) + "]"))
+    assertThatThrownBy(() ->
+            read("%TAG !t! " + "t".repeat(9999) + "\n---\nx-a: [" + "!t!a a,".repeat(200) + "]"))
         .hasMessageContainingAll("etcd.yml, line 3", "tags", "1 MiB");
   }
 

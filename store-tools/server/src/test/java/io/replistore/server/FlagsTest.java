@@ -179,15 +179,14 @@ class FlagsTest {
             "listen-peer-urls: http://localhost:99999", "ports up to 65535",
             "snapshot-count: -1", "--snapshot-count must be at least 0",
             "name: a b", "a b");
-    causes.forEach(
-        (line, cause) ->
-            assertThatThrownBy(
-                    () -> {
-                      Flags flags = file("# mine\ndata-dir: d\n" + line);
-                      flags.use(() -> new MemberOptions(flags).builder().build());
-                    })
-                .isInstanceOf(UsageException.class)
-                .hasMessageContainingAll("etcd.conf.yml, line 3: ", cause));
+    causes.forEach((line, cause) ->
+        assertThatThrownBy(
+                () -> {
+                  Flags flags = file("# mine\ndata-dir: d\n" + line);
+                  flags.use(() -> new MemberOptions(flags).builder().build());
+                })
+            .isInstanceOf(UsageException.class)
+            .hasMessageContainingAll("etcd.conf.yml, line 3: ", cause));
   }
 
   @Test
@@ -226,12 +225,10 @@ class FlagsTest {
   }
 
   private static String reported(Flags flags, RuntimeException rejection) {
-    return catchThrowable(
-            () ->
-                flags.use(
-                    () -> {
-                      throw rejection;
-                    }))
+    return catchThrowable(() ->
+            flags.use(() -> {
+              throw rejection;
+            }))
         .getMessage();
   }
 

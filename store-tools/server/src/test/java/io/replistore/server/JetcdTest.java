@@ -155,11 +155,10 @@ class JetcdTest {
   void watchAndWrites_resume_afterARestartOfAllMembers() throws Exception {
     List<String> seen = new CopyOnWriteArrayList<>();
     Watch.Listener listener =
-        Watch.listener(
-            response ->
-                response.getEvents().stream()
-                    .map(event -> event.getKeyValue().getValue().toString())
-                    .forEach(seen::add));
+        Watch.listener(response ->
+            response.getEvents().stream()
+                .map(event -> event.getKeyValue().getValue().toString())
+                .forEach(seen::add));
     // From the beginning, because the first put may commit before the watch is registered.
     WatchOption all = WatchOption.builder().withRevision(1).build();
     try (Watch.Watcher watcher = client.getWatchClient().watch(bytes("w"), all, listener)) {

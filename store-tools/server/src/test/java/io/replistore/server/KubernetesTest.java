@@ -159,9 +159,8 @@ class KubernetesTest {
   void objectsCreatedWhileMembersAreDown_areKept() throws Exception {
     String maps = namespace("away", "configmaps");
     List<String> names = names(90);
-    cluster.withoutEach(
-        away ->
-            names.subList(30 * away, 30 * away + 30).forEach(name -> createWithRetry(maps, name)));
+    cluster.withoutEach(away ->
+        names.subList(30 * away, 30 * away + 30).forEach(name -> createWithRetry(maps, name)));
     assertThat(list(maps)).containsExactlyElementsOf(names);
     assertThat(api.get("/livez/etcd").statusCode()).isEqualTo(200);
   }

@@ -23,10 +23,9 @@ public final class JobFailures {
   /** Includes {@link #toAlert}. Any deployment may interrupt a run, so a success clears that. */
   public static Optional<Run> toShow(JobSummary job, Instant now) {
     return job.lastFailure()
-        .filter(
-            run ->
-                !isSuperseded(run, job)
-                    || (isRecent(run, now) && run.outcome() != Outcome.INTERRUPTED));
+        .filter(run ->
+            !isSuperseded(run, job)
+                || (isRecent(run, now) && run.outcome() != Outcome.INTERRUPTED));
   }
 
   /** Whether {@code failure} is less than a day before {@code now}. */

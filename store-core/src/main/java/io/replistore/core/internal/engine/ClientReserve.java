@@ -34,12 +34,11 @@ record ClientReserve(AsyncStore ordinary, AsyncStore reserve, AsyncLeases leases
     return ordinary
         .kv()
         .get(move.source(), o -> o)
-        .thenCompose(
-            source ->
-                source
-                    .find()
-                    .filter(entry -> entry.value().length() >= move.bytes())
-                    .map(entry -> reserve.txn(move.guarded(request, entry.modRevision()), options))
-                    .orElseGet(() -> ordinary.txn(request, options)));
+        .thenCompose(source ->
+            source
+                .find()
+                .filter(entry -> entry.value().length() >= move.bytes())
+                .map(entry -> reserve.txn(move.guarded(request, entry.modRevision()), options))
+                .orElseGet(() -> ordinary.txn(request, options)));
   }
 }

@@ -159,13 +159,12 @@ final class EngineLeases implements Leases {
   private boolean findKeyIn(LeaseId id, List<KeyRange> ranges) {
     return state
         .store()
-        .read(
-            view -> {
-              if (StoredLeases.find(view, id) == null) {
-                throw new LeaseNotFoundException(id);
-              }
-              return ranges.stream().anyMatch(range -> StoredLeases.hasKeyIn(view, id, range));
-            });
+        .read(view -> {
+          if (StoredLeases.find(view, id) == null) {
+            throw new LeaseNotFoundException(id);
+          }
+          return ranges.stream().anyMatch(range -> StoredLeases.hasKeyIn(view, id, range));
+        });
   }
 
   @Override

@@ -38,14 +38,13 @@ public final class Callbacks implements Executor {
    * task.
    */
   public static Callbacks ofApplication(Executor threads, Executor own) {
-    return ofApplication(
-        task -> {
-          try {
-            threads.execute(task);
-          } catch (Throwable e) { // whatever the reason, because the request has its result
-            own.execute(task);
-          }
-        });
+    return ofApplication(task -> {
+      try {
+        threads.execute(task);
+      } catch (Throwable e) { // whatever the reason, because the request has its result
+        own.execute(task);
+      }
+    });
   }
 
   /**
@@ -105,12 +104,11 @@ public final class Callbacks implements Executor {
                   }
                   return true;
                 })
-            .whenComplete(
-                (done, failure) -> {
-                  if (failure != null) {
-                    response.completeExceptionally(failure);
-                  }
-                });
+            .whenComplete((done, failure) -> {
+              if (failure != null) {
+                response.completeExceptionally(failure);
+              }
+            });
     return response;
   }
 

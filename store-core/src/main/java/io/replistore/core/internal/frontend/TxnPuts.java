@@ -35,13 +35,12 @@ public final class TxnPuts {
 
   public static Stream<Op.Put> all(TxnRequest request) {
     return Stream.concat(request.success().stream(), request.failure().stream())
-        .flatMap(
-            op -> {
-              if (op instanceof Op.Nested nested) {
-                return all(nested.request());
-              }
-              return op instanceof Op.Put put ? Stream.of(put) : Stream.empty();
-            });
+        .flatMap(op -> {
+          if (op instanceof Op.Nested nested) {
+            return all(nested.request());
+          }
+          return op instanceof Op.Put put ? Stream.of(put) : Stream.empty();
+        });
   }
 
   public static TxnRequest map(TxnRequest request, UnaryOperator<PutOptions> change) {

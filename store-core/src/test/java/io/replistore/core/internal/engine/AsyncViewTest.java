@@ -70,9 +70,8 @@ class AsyncViewTest {
         isMade.countDown();
 
         assertThat(threads)
-            .allSatisfy(
-                thread ->
-                    assertThat(thread).succeedsWithin(Duration.ofMinutes(2)).isEqualTo("own"));
+            .allSatisfy(thread ->
+                assertThat(thread).succeedsWithin(Duration.ofMinutes(2)).isEqualTo("own"));
       }
     } finally {
       own.shutdown();
@@ -199,15 +198,14 @@ class AsyncViewTest {
   private static void copyDown(ReplicatedStore store, WatchSignal signal, List<String> received) {
     signal
         .events()
-        .forEach(
-            event -> {
-              String key = event.keyValue().keyUtf8();
-              received.add(key);
-              int number = Integer.parseInt(key.substring(1));
-              if (number > 0) {
-                store.kv().put("k" + (number - 1), "v");
-              }
-            });
+        .forEach(event -> {
+          String key = event.keyValue().keyUtf8();
+          received.add(key);
+          int number = Integer.parseInt(key.substring(1));
+          if (number > 0) {
+            store.kv().put("k" + (number - 1), "v");
+          }
+        });
   }
 
   @Test

@@ -43,17 +43,16 @@ class BadInputTest {
   private static final LeaseId UNKNOWN = LeaseId.of(404);
 
   private final ReplicatedStore store =
-      InMemoryStore.create(
-          o ->
-              o.ticker(new ManualTicker())
-                  .limits(
-                      o.limits().toBuilder()
-                          .keyBytesMax(10)
-                          .valueBytesMax(100)
-                          .requestBytesMax(300)
-                          .txnOpsMax(4)
-                          .leaseTtlMax(Duration.ofHours(1))
-                          .build()));
+      InMemoryStore.create(o ->
+          o.ticker(new ManualTicker())
+              .limits(
+                  o.limits().toBuilder()
+                      .keyBytesMax(10)
+                      .valueBytesMax(100)
+                      .requestBytesMax(300)
+                      .txnOpsMax(4)
+                      .leaseTtlMax(Duration.ofHours(1))
+                      .build()));
 
   @AfterEach
   void nothingHasChanged() {

@@ -29,12 +29,10 @@ class EngineUsageTest {
       EngineUsage usage = new EngineUsage(state);
       List<CompletableFuture<Object>> calls =
           IntStream.rangeClosed(0, EngineUsage.CALLS_MAX)
-              .mapToObj(
-                  i ->
-                      CompletableFuture.<Object>supplyAsync(
-                              () -> usage.usage(KeyRange.all(), 0),
-                              task -> new Thread(task).start())
-                          .exceptionally(Throwable::getCause))
+              .mapToObj(i ->
+                  CompletableFuture.<Object>supplyAsync(
+                          () -> usage.usage(KeyRange.all(), 0), task -> new Thread(task).start())
+                      .exceptionally(Throwable::getCause))
               .toList();
       try {
         await()

@@ -91,14 +91,13 @@ class FatalRequestsTest {
   static Stream<List<Op>> deletesWithPuts() {
     Op delete = Op.delete(FROM_KEY, o -> o.withPrevious());
     return Stream.of(touch("b"), touch("c"), Op.put("b", "5"), Op.put("z", "5"))
-        .flatMap(
-            put ->
-                Stream.of(
-                    List.of(delete, put),
-                    List.of(put, delete),
-                    List.of(Op.nested(TxnRequest.when().then(delete)), put),
-                    List.of(delete, Op.nested(TxnRequest.when().then(put))),
-                    List.of(Op.nested(TxnRequest.when().then(delete, put)))));
+        .flatMap(put ->
+            Stream.of(
+                List.of(delete, put),
+                List.of(put, delete),
+                List.of(Op.nested(TxnRequest.when().then(delete)), put),
+                List.of(delete, Op.nested(TxnRequest.when().then(put))),
+                List.of(Op.nested(TxnRequest.when().then(delete, put)))));
   }
 
   @ParameterizedTest

@@ -36,11 +36,10 @@ class InheritedContextTest {
   private void putForAnn() throws Exception {
     try (URLClassLoader loader = new URLClassLoader(new URL[0])) {
       Thread request =
-          new Thread(
-              () -> {
-                USER.set("ann");
-                store.kv().put("k", "v");
-              });
+          new Thread(() -> {
+            USER.set("ann");
+            store.kv().put("k", "v");
+          });
       request.setContextClassLoader(loader);
       request.start();
       request.join();

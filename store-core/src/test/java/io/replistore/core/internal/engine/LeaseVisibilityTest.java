@@ -119,14 +119,13 @@ class LeaseVisibilityTest {
   private static String response(Supplier<CompletableFuture<? extends Result>> question) {
     return question
         .get()
-        .handle(
-            (response, failure) -> {
-              if (failure == null) {
-                return "lease there";
-              }
-              Throwable cause = failure.getCause() == null ? failure : failure.getCause();
-              return cause instanceof LeaseNotFoundException ? "lease gone" : cause.toString();
-            })
+        .handle((response, failure) -> {
+          if (failure == null) {
+            return "lease there";
+          }
+          Throwable cause = failure.getCause() == null ? failure : failure.getCause();
+          return cause instanceof LeaseNotFoundException ? "lease gone" : cause.toString();
+        })
         .join();
   }
 

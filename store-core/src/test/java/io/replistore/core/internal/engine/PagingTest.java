@@ -26,10 +26,9 @@ class PagingTest {
 
   @AutoClose
   private final ReplicatedStore store =
-      InMemoryStore.create(
-          o ->
-              o.ticker(new ManualTicker())
-                  .limits(StoreLimits.builder().keyBytesMax(("/n/" + LONGEST).length()).build()));
+      InMemoryStore.create(o ->
+          o.ticker(new ManualTicker())
+              .limits(StoreLimits.builder().keyBytesMax(("/n/" + LONGEST).length()).build()));
 
   private final ReplicatedStore namespace = store.namespace("/n/");
 

@@ -95,14 +95,13 @@ class RepairedRecipesTest {
     subscribe(TopicStart.now());
     member.diverge(10);
     KeyValue seen = entryAt(topic(store).publish("seen"));
-    member.inCluster(
-        cluster -> {
-          cluster.kv().put(seen.key(), seen.value());
-          topic(cluster).publish("during");
-          for (int i = 0; i < laterRevisions; i++) {
-            cluster.kv().put("other", "x");
-          }
-        });
+    member.inCluster(cluster -> {
+      cluster.kv().put(seen.key(), seen.value());
+      topic(cluster).publish("during");
+      for (int i = 0; i < laterRevisions; i++) {
+        cluster.kv().put("other", "x");
+      }
+    });
 
     member.repair();
     topic(store).publish("after");

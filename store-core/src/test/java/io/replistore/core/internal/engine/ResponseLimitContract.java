@@ -149,12 +149,8 @@ abstract class ResponseLimitContract {
     store.txn().then(half).commit();
     assertRejected(() -> store.txn().then(half, half).commit());
     assertRejected(() -> store.txn().then(half, Op.put("x", "y"), half).commit());
-    assertRejected(
-        () ->
-            store
-                .txn()
-                .then(Op.put("x", "y"), Op.nested(TxnRequest.when().then(half, half)))
-                .commit());
+    assertRejected(() ->
+        store.txn().then(Op.put("x", "y"), Op.nested(TxnRequest.when().then(half, half))).commit());
   }
 
   @Test

@@ -253,12 +253,11 @@ class RevisionsTest {
     try (ReplicatedStore threaded = InMemoryStore.create()) {
       int puts = 3000;
       Thread writer =
-          new Thread(
-              () -> {
-                for (int i = 0; i < puts; i++) {
-                  threaded.kv().put("k", Integer.toString(i));
-                }
-              });
+          new Thread(() -> {
+            for (int i = 0; i < puts; i++) {
+              threaded.kv().put("k", Integer.toString(i));
+            }
+          });
       writer.start();
       List<List<Event>> received = new ArrayList<>();
       List<SnapshotAndWatch> all = new ArrayList<>();

@@ -201,10 +201,9 @@ class StoreCloseTest {
     try (ReplicatedStore store = InMemoryStore.create(o -> o.ticker(new ManualTicker()))) {
       store
           .cluster()
-          .addListener(
-              (leader, term) -> {
-                throw new IllegalStateException("on purpose");
-              });
+          .addListener((leader, term) -> {
+            throw new IllegalStateException("on purpose");
+          });
     }
   }
 

@@ -87,11 +87,10 @@ class StoreCloseWaitTest {
     AtomicReference<ReplicatedStore> opened = new AtomicReference<>();
     CompletableFuture<Boolean> interrupted = new CompletableFuture<>();
     ReplicatedStore store =
-        storeWithBusyListener(
-            () -> {
-              opened.get().close();
-              interrupted.complete(Thread.currentThread().isInterrupted());
-            });
+        storeWithBusyListener(() -> {
+          opened.get().close();
+          interrupted.complete(Thread.currentThread().isInterrupted());
+        });
     opened.set(store);
     CompletableFuture<Void> closed = OwnThread.run(store::close);
     await().until(() -> isClosing(store));
@@ -108,13 +107,12 @@ class StoreCloseWaitTest {
     CompletableFuture<Boolean> interrupted = new CompletableFuture<>();
     store
         .cluster()
-        .addListener(
-            (leader, term) -> {
-              inside.countDown();
-              awaitUninterruptibly(resume);
-              store.close();
-              interrupted.complete(Thread.currentThread().isInterrupted());
-            });
+        .addListener((leader, term) -> {
+          inside.countDown();
+          awaitUninterruptibly(resume);
+          store.close();
+          interrupted.complete(Thread.currentThread().isInterrupted());
+        });
     inside.await();
     CompletableFuture<Void> closed = OwnThread.run(store::close);
     await().until(() -> isClosing(store));
@@ -186,12 +184,11 @@ class StoreCloseWaitTest {
       AtomicBoolean kept = new AtomicBoolean();
 
       Thread closer =
-          new Thread(
-              () -> {
-                Thread.currentThread().interrupt();
-                store.close();
-                kept.set(Thread.currentThread().isInterrupted());
-              });
+          new Thread(() -> {
+            Thread.currentThread().interrupt();
+            store.close();
+            kept.set(Thread.currentThread().isInterrupted());
+          });
       closer.start();
       closer.join();
 

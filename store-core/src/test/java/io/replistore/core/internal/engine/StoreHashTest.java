@@ -170,11 +170,10 @@ class StoreHashTest {
             Optional.of(new ManualTicker()));
     store.kv().put("a", "1");
     Revision revision = store.kv().put("a", "2").revision();
-    steps.onNextStep(
-        () -> {
-          CompletableFuture<Void> unused = OwnThread.run(store::close);
-          await().until(() -> isClosed(store));
-        });
+    steps.onNextStep(() -> {
+      CompletableFuture<Void> unused = OwnThread.run(store::close);
+      await().until(() -> isClosed(store));
+    });
 
     assertThatThrownBy(() -> store.maintenance().hash(revision))
         .isInstanceOf(StoreClosedException.class);

@@ -64,11 +64,10 @@ class TxnNotOlderThanTest {
     await().until(() -> store.metrics().waitingReads() == 1);
 
     await()
-        .until(
-            () -> {
-              ticker.advance(TIMEOUT);
-              return blocking.isDone();
-            });
+        .until(() -> {
+          ticker.advance(TIMEOUT);
+          return blocking.isDone();
+        });
 
     assertThatThrownBy(blocking::join)
         .cause()

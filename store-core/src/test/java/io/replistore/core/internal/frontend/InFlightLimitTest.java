@@ -25,12 +25,10 @@ class InFlightLimitTest {
   @Test
   void admit_requestThrows_freesItsSlot() {
     for (int i = 0; i < 2; i++) {
-      assertThatThrownBy(
-              () ->
-                  inFlight.admit(
-                      () -> {
-                        throw new IllegalStateException("broken");
-                      }))
+      assertThatThrownBy(() ->
+              inFlight.admit(() -> {
+                throw new IllegalStateException("broken");
+              }))
           .isInstanceOf(IllegalStateException.class);
     }
   }

@@ -79,14 +79,13 @@ public final class Attempt<T> {
   /** Waits for the call and returns its exception. */
   public Throwable failure() {
     awaitEnd();
-    return ThrowableAssert.catchThrowable(
-        () -> {
-          try {
-            result.join();
-          } catch (CompletionException e) {
-            throw e.getCause();
-          }
-        });
+    return ThrowableAssert.catchThrowable(() -> {
+      try {
+        result.join();
+      } catch (CompletionException e) {
+        throw e.getCause();
+      }
+    });
   }
 
   /** Unlike {@code join}, this lets a timeout of JUnit end the test. */

@@ -41,11 +41,10 @@ class FullStoreTest implements CandidateListener {
   private final List<String> calls = new ArrayList<>();
 
   private ReplicatedStore open(AutoCompaction rule) {
-    return InMemoryStore.create(
-        o ->
-            o.ticker(ticker)
-                .autoCompaction(rule)
-                .limits(o.limits().toBuilder().quotaBytes(50_000).build()));
+    return InMemoryStore.create(o ->
+        o.ticker(ticker)
+            .autoCompaction(rule)
+            .limits(o.limits().toBuilder().quotaBytes(50_000).build()));
   }
 
   @AfterEach

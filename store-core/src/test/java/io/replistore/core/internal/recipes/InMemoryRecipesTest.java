@@ -48,12 +48,11 @@ class InMemoryRecipesTest {
     void compactionAndFasterWriterAfterEachStep_doNotPreventTheEnd_S4_5() {
       putHundreds("k/a", 25);
 
-      deleteInSteps(
-          () -> {
-            assertThat(steps).hasSizeLessThan(5);
-            putHundreds("k/b" + steps.size(), 15);
-            store.kv().compact(store.status().revision());
-          });
+      deleteInSteps(() -> {
+        assertThat(steps).hasSizeLessThan(5);
+        putHundreds("k/b" + steps.size(), 15);
+        store.kv().compact(store.status().revision());
+      });
 
       assertThat(count("k/a")).isZero();
     }

@@ -43,12 +43,11 @@ final class Instances {
   private void leave(String name) {
     ReplicatedStore leaving = cluster.member(name);
     Timed<Boolean> left =
-        Timed.of(
-            () -> {
-              leaving.cluster().membership().leave(CHANGE_MAX);
-              cluster.stop(name);
-              return true;
-            });
+        Timed.of(() -> {
+          leaving.cluster().membership().leave(CHANGE_MAX);
+          cluster.stop(name);
+          return true;
+        });
     expectVoters("a", "b", NEWCOMER);
     tell("leave", left, name + " leaves the cluster; " + NEWCOMER + " is promoted to voter");
   }

@@ -59,19 +59,17 @@ final class LeaderLoss {
 
   private void restart(String name, Revision stoppedAt, Writer writer) {
     Timed<Revision> caughtUp =
-        Timed.of(
-            () -> {
-              ReplicatedStore member = cluster.start(name);
-              Revision newest = writer.newest();
-              Retries.untilResponse(
-                  () ->
-                      member
-                          .kv()
-                          .get(
-                              Writer.PREFIX,
-                              o -> o.serializable().notOlderThan(newest).timeout(Retries.TIMEOUT)));
-              return newest;
-            });
+        Timed.of(() -> {
+          ReplicatedStore member = cluster.start(name);
+          Revision newest = writer.newest();
+          Retries.untilResponse(() ->
+              member
+                  .kv()
+                  .get(
+                      Writer.PREFIX,
+                      o -> o.serializable().notOlderThan(newest).timeout(Retries.TIMEOUT)));
+          return newest;
+        });
     long missed = caughtUp.value().value() - stoppedAt.value();
     narrator.tell(
         "restart", caughtUp.nanos(), "%s restarts and catches up on %,d revisions", name, missed);

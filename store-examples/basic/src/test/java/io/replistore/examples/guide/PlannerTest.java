@@ -52,11 +52,10 @@ class PlannerTest {
     second.kv().delete("/plan");
 
     await()
-        .until(
-            () -> {
-              test.clock().advance(Duration.ofSeconds(5)); // the workers pause before they rejoin
-              return second.kv().get("/plan").exists();
-            });
+        .until(() -> {
+          test.clock().advance(Duration.ofSeconds(5)); // the workers pause before they rejoin
+          return second.kv().get("/plan").exists();
+        });
   }
 
   private LeaderWorker startBoth() {

@@ -96,10 +96,9 @@ class WatchesFaultsTest {
     try (TestStore small = TestStore.open(o -> o.limits(limits))) {
       ConfigCache cache = ConfigCache.resume(small.store(), Map.of(), Revision.ZERO);
 
-      small.compactBehindWatchers(
-          other ->
-              List.of("a", "b", "c")
-                  .forEach(name -> other.kv().put("/config/" + name, "x".repeat(1 << 20))));
+      small.compactBehindWatchers(other ->
+          List.of("a", "b", "c")
+              .forEach(name -> other.kv().put("/config/" + name, "x".repeat(1 << 20))));
 
       assertThat(cache.failure()).containsInstanceOf(ResponseTooLargeException.class);
     }

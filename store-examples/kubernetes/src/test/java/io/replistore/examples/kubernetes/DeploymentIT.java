@@ -70,71 +70,66 @@ class DeploymentIT {
   @Test
   @Tag("processes")
   void pods_updatedAndOneWithoutItsVolume_loseNoOrder() throws Exception {
-    run(
-        (kubernetes, orders) -> {
-          kubernetes.stop("orders-2");
-          kubernetes.loseVolume("orders-2");
-          kubernetes.startVoters("orders-2");
-          kubernetes.update("orders-0");
-        });
+    run((kubernetes, orders) -> {
+      kubernetes.stop("orders-2");
+      kubernetes.loseVolume("orders-2");
+      kubernetes.startVoters("orders-2");
+      kubernetes.update("orders-0");
+    });
   }
 
   @Test
   @Tag("processes")
   void pods_restartedTwoOrThreeAtOnce_findEachOther() throws Exception {
-    run(
-        (kubernetes, orders) -> {
-          kubernetes.stop("orders-0", "orders-1");
-          kubernetes.startVoters("orders-1", "orders-0");
-          orders.awaitMore();
-          kubernetes.stop(VOTERS);
-          kubernetes.startVoters(VOTERS);
-        });
+    run((kubernetes, orders) -> {
+      kubernetes.stop("orders-0", "orders-1");
+      kubernetes.startVoters("orders-1", "orders-0");
+      orders.awaitMore();
+      kubernetes.stop(VOTERS);
+      kubernetes.startVoters(VOTERS);
+    });
   }
 
   @Test
   @Tag("processes")
   void statefulSet_scaledToFiveAndBack_continues() throws Exception {
-    run(
-        (kubernetes, orders) -> {
-          kubernetes.startVoters("orders-3", "orders-4");
-          kubernetes.update("orders-2", "orders-3");
-          orders.awaitMore();
-          kubernetes.stop("orders-4", "orders-3");
-        });
+    run((kubernetes, orders) -> {
+      kubernetes.startVoters("orders-3", "orders-4");
+      kubernetes.update("orders-2", "orders-3");
+      orders.awaitMore();
+      kubernetes.stop("orders-4", "orders-3");
+    });
   }
 
   /** Each new pod keeps only the name of its predecessor. */
   @Test
   @Tag("processes")
   void readers_updated_haveAllOrders() throws Exception {
-    run(
-        (kubernetes, orders) -> {
-          kubernetes.startReaders("orders-reader-0", "orders-reader-1");
-          kubernetes.stop("orders-reader-0", "orders-reader-1");
-          kubernetes.startReaders("orders-reader-0", "orders-reader-1");
-        });
+    run((kubernetes, orders) -> {
+      kubernetes.startReaders("orders-reader-0", "orders-reader-1");
+      kubernetes.stop("orders-reader-0", "orders-reader-1");
+      kubernetes.startReaders("orders-reader-0", "orders-reader-1");
+    });
   }
 
   /** Two empty members do not bootstrap a cluster beside the one that has the data. */
   @Test
   @Tag("processes")
   void pods_twoWithoutTheirVolumes_waitUntilOneIsBack() throws Exception {
-    run(
-        (kubernetes, orders) -> {
-          kubernetes.stop("orders-0", "orders-1");
-          Path lost = kubernetes.loseVolume("orders-0");
-          kubernetes.loseVolume("orders-1");
-          kubernetes.launchVoters("orders-0", "orders-1");
-          await().atMost(Duration.ofMinutes(1)).until(kubernetes.pod("orders-0")::isLive);
-          assertThat(kubernetes.pod("orders-0").put("/orders/none")).isEqualTo(503);
-          assertThat(kubernetes.pod("orders-0").isReady()).isFalse();
+    run((kubernetes, orders) -> {
+      kubernetes.stop("orders-0", "orders-1");
+      Path lost = kubernetes.loseVolume("orders-0");
+      kubernetes.loseVolume("orders-1");
+      kubernetes.launchVoters("orders-0", "orders-1");
+      await().atMost(Duration.ofMinutes(1)).until(kubernetes.pod("orders-0")::isLive);
+      assertThat(kubernetes.pod("orders-0").put("/orders/none")).isEqualTo(503);
+      assertThat(kubernetes.pod("orders-0").isReady()).isFalse();
 
-          kubernetes.stop("orders-0");
-          kubernetes.restoreVolume("orders-0", lost);
-          kubernetes.startVoters("orders-0");
-          orders.awaitMore();
-          kubernetes.awaitReady("orders-1");
-        });
+      kubernetes.stop("orders-0");
+      kubernetes.restoreVolume("orders-0", lost);
+      kubernetes.startVoters("orders-0");
+      orders.awaitMore();
+      kubernetes.awaitReady("orders-1");
+    });
   }
 }

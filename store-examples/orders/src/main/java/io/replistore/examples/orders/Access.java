@@ -20,12 +20,11 @@ class Access {
   @Bean
   SecurityFilterChain actuator(HttpSecurity http) throws Exception {
     return http.securityMatcher("/actuator/**")
-        .authorizeHttpRequests(
-            requests -> {
-              requests.requestMatchers("/actuator/health/**").permitAll();
-              requests.requestMatchers(HttpMethod.GET).hasAnyRole("VIEWER", "OPERATOR");
-              requests.anyRequest().hasRole("OPERATOR");
-            })
+        .authorizeHttpRequests(requests -> {
+          requests.requestMatchers("/actuator/health/**").permitAll();
+          requests.requestMatchers(HttpMethod.GET).hasAnyRole("VIEWER", "OPERATOR");
+          requests.anyRequest().hasRole("OPERATOR");
+        })
         .httpBasic(Customizer.withDefaults())
         .sessionManagement(s -> s.sessionCreationPolicy(SessionCreationPolicy.STATELESS))
         // Scripts have no CSRF token. The endpoint itself rejects forms from other sites.

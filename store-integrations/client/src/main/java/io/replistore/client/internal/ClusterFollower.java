@@ -160,22 +160,19 @@ final class ClusterFollower {
                 deadline)
             .thenAccept(this::onMembers)
             .exceptionally(failure -> null)
-            .thenCompose(
-                listed ->
-                    withLeader ? findLeader(deadline) : CompletableFuture.completedFuture(leader))
-            .thenAccept(
-                found -> {
-                  leader = found;
-                  leaderInterval =
-                      found.term().equals(position.term())
-                          ? LEADER_INTERVAL_MIN
-                          : Collections.min(
-                              List.of(leaderInterval.multipliedBy(2), LOOKUP_INTERVAL));
-                  isLookingUp = false;
-                  hasLookedUp = true;
-                  lookedUpNanos = loop.nanos();
-                  update();
-                });
+            .thenCompose(listed ->
+                withLeader ? findLeader(deadline) : CompletableFuture.completedFuture(leader))
+            .thenAccept(found -> {
+              leader = found;
+              leaderInterval =
+                  found.term().equals(position.term())
+                      ? LEADER_INTERVAL_MIN
+                      : Collections.min(List.of(leaderInterval.multipliedBy(2), LOOKUP_INTERVAL));
+              isLookingUp = false;
+              hasLookedUp = true;
+              lookedUpNanos = loop.nanos();
+              update();
+            });
     update();
   }
 
@@ -203,16 +200,14 @@ final class ClusterFollower {
                 StatusRequest.getDefaultInstance(),
                 StatusResponse::getHeader),
             deadline)
-        .thenApply(
-            status ->
-                status.getLeader() == 0
-                    ? leader
-                    : new Leader(status.getLeader(), new Term(status.getHeader().getRaftTerm())))
-        .exceptionally(
-            failure ->
-                Futures.cause(failure) instanceof UnavailableException
-                    ? leader
-                    : new Leader(0, position.term()));
+        .thenApply(status ->
+            status.getLeader() == 0
+                ? leader
+                : new Leader(status.getLeader(), new Term(status.getHeader().getRaftTerm())))
+        .exceptionally(failure ->
+            Futures.cause(failure) instanceof UnavailableException
+                ? leader
+                : new Leader(0, position.term()));
   }
 
   private LocalHealth local(boolean isServing) {

@@ -183,19 +183,18 @@ class SimulatedFaultsTest {
     servers.put("last");
     loop.advance(TIMEOUT.multipliedBy(2));
 
-    writes.forEach(
-        (key, write) -> {
-          Throwable failure =
-              write
-                  .handle((result, e) -> e == null ? null : Futures.cause(e))
-                  .getNow(new AssertionError("it hangs"));
-          assertThat(Collections.frequency(servers.history, key))
-              .as("%s after %s", key, failure)
-              .isBetween(failure == null ? 1 : 0, failure instanceof UnavailableException ? 0 : 1);
-          assertThat(failure == null || RequestFailures.isRetryable(failure))
-              .as("%s", failure)
-              .isTrue();
-        });
+    writes.forEach((key, write) -> {
+      Throwable failure =
+          write
+              .handle((result, e) -> e == null ? null : Futures.cause(e))
+              .getNow(new AssertionError("it hangs"));
+      assertThat(Collections.frequency(servers.history, key))
+          .as("%s after %s", key, failure)
+          .isBetween(failure == null ? 1 : 0, failure instanceof UnavailableException ? 0 : 1);
+      assertThat(failure == null || RequestFailures.isRetryable(failure))
+          .as("%s", failure)
+          .isTrue();
+    });
     assertThat(reads).allMatch(read -> read.getNow(false));
     checked.forEach(Checked::assertComplete);
     assertThat(position.epoch()).isZero();
@@ -510,11 +509,10 @@ class SimulatedFaultsTest {
     }
 
     assertThat(servers.history).containsOnlyOnceElementsOf(writes.keySet());
-    writes.forEach(
-        (key, write) ->
-            assertThat(write)
-                .isCompletedWithValueMatching(
-                    put -> put.revision().value() == servers.history.indexOf(key)));
+    writes.forEach((key, write) ->
+        assertThat(write)
+            .isCompletedWithValueMatching(
+                put -> put.revision().value() == servers.history.indexOf(key)));
     assertThat(position.epoch()).as("a retry's old revision is no rollback").isZero();
   }
 

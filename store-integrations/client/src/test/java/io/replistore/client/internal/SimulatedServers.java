@@ -367,10 +367,8 @@ final class SimulatedServers implements Transport {
       } else if (request.hasCancelRequest()) {
         watches.remove(request.getCancelRequest().getWatchId());
       } else if (watches.values().stream()
-          .allMatch(
-              watch ->
-                  watch.next > member.applied
-                      && watch.request.getStartRevision() <= member.applied)) {
+          .allMatch(watch ->
+              watch.next > member.applied && watch.request.getStartRevision() <= member.applied)) {
         outbox.add(response.setWatchId(-1).build());
       }
       if (!isPumping) {
@@ -429,11 +427,10 @@ final class SimulatedServers implements Transport {
       after(
           3,
           () ->
-              member.run(
-                  () -> {
-                    deliver(response);
-                    end(Status.OK);
-                  }));
+              member.run(() -> {
+                deliver(response);
+                end(Status.OK);
+              }));
     }
 
     @SuppressWarnings("unchecked") // The type of a request determines that of its response.

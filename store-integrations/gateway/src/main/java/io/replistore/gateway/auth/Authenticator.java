@@ -171,13 +171,12 @@ public final class Authenticator implements AutoCloseable {
   public CompletableFuture<?> enableWithRoot(String password) {
     return users
         .fresh()
-        .thenCompose(
-            now ->
-                now.isOn()
-                    ? CompletableFuture.completedFuture(null)
-                    : passwords
-                        .hash(password)
-                        .thenCompose(hash -> users.change(UserChanges.enableWithRoot(hash))))
+        .thenCompose(now ->
+            now.isOn()
+                ? CompletableFuture.completedFuture(null)
+                : passwords
+                    .hash(password)
+                    .thenCompose(hash -> users.change(UserChanges.enableWithRoot(hash))))
         .thenRun(() -> awaitsRoot = false);
   }
 
@@ -225,11 +224,10 @@ public final class Authenticator implements AutoCloseable {
         : direct
             .kv()
             .get(Users.STATE, o -> o.serializable())
-            .thenCompose(
-                state ->
-                    state.find().filter(entry -> AuthCodec.state(entry.value()).isOn()).isEmpty()
-                        ? CompletableFuture.completedFuture(null)
-                        : known.await());
+            .thenCompose(state ->
+                state.find().filter(entry -> AuthCodec.state(entry.value()).isOn()).isEmpty()
+                    ? CompletableFuture.completedFuture(null)
+                    : known.await());
   }
 
   /**
@@ -308,18 +306,17 @@ public final class Authenticator implements AutoCloseable {
     }
     return passwords
         .verifyLogin(name, user.flatMap(User::password).orElse(""), password)
-        .thenCompose(
-            isRight -> {
-              if (!isRight || user.isEmpty()) {
-                throw EtcdStatus.AUTH_FAILED.exception();
-              }
-              Bytes secret = now.state().secret();
-              return secret.isEmpty()
-                  ? users
-                      .change(UserChanges.addSecret())
-                      .thenCompose(done -> authenticate(name, password))
-                  : CompletableFuture.completedFuture(tokens.issue(name, user.get(), secret));
-            });
+        .thenCompose(isRight -> {
+          if (!isRight || user.isEmpty()) {
+            throw EtcdStatus.AUTH_FAILED.exception();
+          }
+          Bytes secret = now.state().secret();
+          return secret.isEmpty()
+              ? users
+                  .change(UserChanges.addSecret())
+                  .thenCompose(done -> authenticate(name, password))
+              : CompletableFuture.completedFuture(tokens.issue(name, user.get(), secret));
+        });
   }
 
   public CompletableFuture<String> hash(String password) {

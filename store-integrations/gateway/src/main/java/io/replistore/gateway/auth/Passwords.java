@@ -61,18 +61,17 @@ final class Passwords {
   CompletableFuture<String> hash(String password) {
     byte[] salt = new byte[SALT_BYTES];
     random.nextBytes(salt);
-    return later(
-        () -> {
-          String hash =
-              String.join(
-                  ":",
-                  NAME,
-                  Integer.toString(rounds),
-                  Base64.getEncoder().encodeToString(salt),
-                  Base64.getEncoder().encodeToString(derive(password, salt, rounds)));
-          known.add(hash, password);
-          return hash;
-        });
+    return later(() -> {
+      String hash =
+          String.join(
+              ":",
+              NAME,
+              Integer.toString(rounds),
+              Base64.getEncoder().encodeToString(salt),
+              Base64.getEncoder().encodeToString(derive(password, salt, rounds)));
+      known.add(hash, password);
+      return hash;
+    });
   }
 
   /**
@@ -91,15 +90,14 @@ final class Passwords {
     if (known.has(hash, password)) {
       return CompletableFuture.completedFuture(true);
     }
-    return later(
-        () -> {
-          boolean isRight =
-              hash.startsWith("$") ? matchesBcrypt(hash, password) : matchesPbkdf2(hash, password);
-          if (isRight) {
-            known.add(hash, password);
-          }
-          return isRight;
-        });
+    return later(() -> {
+      boolean isRight =
+          hash.startsWith("$") ? matchesBcrypt(hash, password) : matchesPbkdf2(hash, password);
+      if (isRight) {
+        known.add(hash, password);
+      }
+      return isRight;
+    });
   }
 
   private boolean matchesPbkdf2(String hash, String password) {

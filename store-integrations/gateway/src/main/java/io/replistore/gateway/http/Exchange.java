@@ -218,14 +218,13 @@ final class Exchange {
     uncounted.incrementAndGet();
     context
         .executor()
-        .execute(
-            () -> {
-              context.writeAndFlush(part, written);
-              uncounted.decrementAndGet();
-              if (isWritable()) {
-                onWritable();
-              }
-            });
+        .execute(() -> {
+          context.writeAndFlush(part, written);
+          uncounted.decrementAndGet();
+          if (isWritable()) {
+            onWritable();
+          }
+        });
     return written;
   }
 
@@ -246,10 +245,9 @@ final class Exchange {
     if (!keepsAlive) {
       written.addListener(ChannelFutureListener.CLOSE);
     }
-    written.addListener(
-        done -> {
-          onDone();
-          onEnd.run();
-        });
+    written.addListener(done -> {
+      onDone();
+      onEnd.run();
+    });
   }
 }

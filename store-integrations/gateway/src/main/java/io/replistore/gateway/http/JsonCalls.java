@@ -83,11 +83,10 @@ public final class JsonCalls {
         limiter.respond(WriteLog.around(call), request, caller, failure -> false);
     PendingResponse pending = new PendingResponse(response);
     SendBudget.Share share = budget.share();
-    exchange.whenDone(
-        () -> {
-          pending.cancel();
-          share.release();
-        });
+    exchange.whenDone(() -> {
+      pending.cancel();
+      share.release();
+    });
     Outcomes.of(
         response,
         (result, failure) -> {
@@ -115,11 +114,10 @@ public final class JsonCalls {
     ResponseQueue<A> responses = new ResponseQueue<>(new JsonSink<>(exchange), budget);
     Call.Requests<Q> requests = limiter.open(call, responses, caller);
     exchange.whenWritable(responses::drain);
-    exchange.whenDone(
-        () -> {
-          responses.close();
-          requests.onClosed();
-        });
+    exchange.whenDone(() -> {
+      responses.close();
+      requests.onClosed();
+    });
     dispatch(call.method(), bodies, requests, responses, exchange);
   }
 

@@ -146,16 +146,14 @@ public final class MetricsPage {
     text.type("grpc_server_started_total", "counter");
     calls
         .begun()
-        .forEach(
-            (method, count) ->
-                text.line("grpc_server_started_total{" + labels(method) + "}", count));
+        .forEach((method, count) ->
+            text.line("grpc_server_started_total{" + labels(method) + "}", count));
     text.type("grpc_server_handled_total", "counter");
-    ended.forEach(
-        (key, count) ->
-            text.line(
-                "grpc_server_handled_total{grpc_code=\"%s\",%s}"
-                    .formatted(GrpcCodeNames.of(key.code()), labels(key.method())),
-                count));
+    ended.forEach((key, count) ->
+        text.line(
+            "grpc_server_handled_total{grpc_code=\"%s\",%s}"
+                .formatted(GrpcCodeNames.of(key.code()), labels(key.method())),
+            count));
     text.type("grpc_server_handling_seconds", "histogram");
     calls
         .times()

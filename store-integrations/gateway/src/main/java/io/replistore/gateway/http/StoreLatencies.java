@@ -115,16 +115,12 @@ public final class StoreLatencies implements TimingListener {
     text.counter("etcd_mvcc_range_total", ranges.sum());
     text.counter("etcd_mvcc_txn_total", transactions.sum());
     text.type("etcd_network_peer_sent_failures_total", "counter");
-    peers.forEach(
-        (member, peer) ->
-            text.line(
-                "etcd_network_peer_sent_failures_total{" + label(member) + "}",
-                peer.failures.sum()));
+    peers.forEach((member, peer) ->
+        text.line(
+            "etcd_network_peer_sent_failures_total{" + label(member) + "}", peer.failures.sum()));
     text.type("etcd_network_peer_round_trip_time_seconds", "histogram");
-    peers.forEach(
-        (member, peer) ->
-            text.lines(
-                "etcd_network_peer_round_trip_time_seconds", label(member), peer.roundTrips));
+    peers.forEach((member, peer) ->
+        text.lines("etcd_network_peer_round_trip_time_seconds", label(member), peer.roundTrips));
   }
 
   private String label(MemberId member) {

@@ -26,12 +26,11 @@ final class WrappedBase64 {
     addBytesFields(request, new HashSet<>(), names);
     return FIELD
         .matcher(json)
-        .replaceAll(
-            field ->
-                Matcher.quoteReplacement(
-                    names.contains(field.group(1))
-                        ? ESCAPED_BREAK.matcher(field.group()).replaceAll("")
-                        : field.group()));
+        .replaceAll(field ->
+            Matcher.quoteReplacement(
+                names.contains(field.group(1))
+                    ? ESCAPED_BREAK.matcher(field.group()).replaceAll("")
+                    : field.group()));
   }
 
   private static void addBytesFields(Descriptor type, Set<Descriptor> seen, Set<String> names) {

@@ -126,10 +126,8 @@ public final class GatewayServer implements AutoCloseable {
             new Protocols(http, GrpcUploads.installer(core.calls, uploads), accounts(limits)),
             config
                 .tls()
-                .map(
-                    tls ->
-                        new ServerTls(
-                            tls, config.certificatesNameUsers(), core.threads.responses())),
+                .map(tls ->
+                    new ServerTls(tls, config.certificatesNameUsers(), core.threads.responses())),
             listeners,
             connections));
     LargeRanges largeRanges = new LargeRanges(context, core.limiter, core.budget, traffic::addSent);

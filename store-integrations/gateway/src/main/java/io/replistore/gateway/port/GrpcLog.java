@@ -14,9 +14,8 @@ final class GrpcLog {
 
   /** A client that cancels during a response is not an error, and needs no stack trace. */
   static void suppressClosedStreams() {
-    STREAMS.setFilter(
-        entry ->
-            !(entry.getThrown() instanceof Http2Exception failure
-                && failure.error() == Http2Error.STREAM_CLOSED));
+    STREAMS.setFilter(entry ->
+        !(entry.getThrown() instanceof Http2Exception failure
+            && failure.error() == Http2Error.STREAM_CLOSED));
   }
 }

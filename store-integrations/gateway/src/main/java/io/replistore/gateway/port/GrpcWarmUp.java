@@ -114,14 +114,12 @@ final class GrpcWarmUp {
     return ServerServiceDefinition.builder(KVGrpc.SERVICE_NAME)
         .addMethod(
             KVGrpc.getTxnMethod(),
-            ServerCalls.asyncUnaryCall(
-                (request, client) -> {
-                  ((ServerCallStreamObserver<?>) client)
-                      .setOnCloseHandler(() -> served.complete(true));
-                  client.onNext(
-                      TxnResponse.newBuilder().setHeader(ResponseHeader.newBuilder()).build());
-                  client.onCompleted();
-                }))
+            ServerCalls.asyncUnaryCall((request, client) -> {
+              ((ServerCallStreamObserver<?>) client).setOnCloseHandler(() -> served.complete(true));
+              client.onNext(
+                  TxnResponse.newBuilder().setHeader(ResponseHeader.newBuilder()).build());
+              client.onCompleted();
+            }))
         .build();
   }
 

@@ -28,11 +28,10 @@ final class ListenAddresses {
     }
     config
         .metricsAddresses()
-        .forEach(
-            (text, isEncrypted) -> {
-              boolean takesTls = hasTls && isEncrypted;
-              add(listeners, new ListenEndpoint(parseFixed(text), takesTls, !takesTls, false));
-            });
+        .forEach((text, isEncrypted) -> {
+          boolean takesTls = hasTls && isEncrypted;
+          add(listeners, new ListenEndpoint(parseFixed(text), takesTls, !takesTls, false));
+        });
     return List.copyOf(listeners.values());
   }
 

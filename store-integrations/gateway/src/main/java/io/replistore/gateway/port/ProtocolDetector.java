@@ -72,11 +72,8 @@ final class ProtocolDetector extends ChannelInboundHandlerAdapter {
     ListenEndpoint listener = ListenEndpoint.of(listeners, context.channel().localAddress());
     try {
       tls.filter(used -> listener.takesTls())
-          .map(
-              used ->
-                  listener.takesPlaintext()
-                      ? used.optionalHandler()
-                      : used.handler(context.channel()))
+          .map(used ->
+              listener.takesPlaintext() ? used.optionalHandler() : used.handler(context.channel()))
           .ifPresent(handler -> context.pipeline().addBefore(context.name(), "tls", handler));
     } catch (Throwable e) { // The supplier of the certificate is the application's.
       log.warn("rejecting a connection: no server certificate is available", e);

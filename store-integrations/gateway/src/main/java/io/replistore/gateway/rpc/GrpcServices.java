@@ -84,9 +84,8 @@ public final class GrpcServices {
       Caller caller = callers.of(transport, headers);
       Consumer<RangeRequest> fallback = largeRanges.prepare(transport, caller);
       ServerCallHandler<Supplier<Q>, A> handler =
-          ServerCalls.asyncUnaryCall(
-              (request, client) ->
-                  respond(call, request, caller, fallback, (ServerCallStreamObserver<A>) client));
+          ServerCalls.asyncUnaryCall((request, client) ->
+              respond(call, request, caller, fallback, (ServerCallStreamObserver<A>) client));
       return handler.startCall(new ExtendedCall<>(transport, caller.extensions()), headers);
     };
   }
@@ -108,11 +107,10 @@ public final class GrpcServices {
         limiter.respond(call, request, caller, failure -> LargeRanges.canRecover(request, failure));
     PendingResponse pending = new PendingResponse(response);
     SendBudget.Share share = budget.share();
-    client.setOnCancelHandler(
-        () -> {
-          pending.cancel();
-          share.release();
-        });
+    client.setOnCancelHandler(() -> {
+      pending.cancel();
+      share.release();
+    });
     client.setOnCloseHandler(share::release);
     Outcomes.of(
         response,

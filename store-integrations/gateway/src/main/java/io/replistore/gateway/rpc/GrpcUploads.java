@@ -127,11 +127,10 @@ public final class GrpcUploads extends Http2FrameListenerDecorator {
     windows().incrementWindowSize(all, CONNECTION_WINDOW_BYTES - windows().initialWindowSize(all));
     // Netty shrinks the windows of earlier streams without sending the updates that become due.
     grpc.connection()
-        .forEachActiveStream(
-            stream -> {
-              windows().incrementWindowSize(stream, 0);
-              return true;
-            });
+        .forEachActiveStream(stream -> {
+          windows().incrementWindowSize(stream, 0);
+          return true;
+        });
   }
 
   @Override

@@ -80,11 +80,10 @@ final class MergingSink implements ResponseQueue.Sink<RangeStreamResponse> {
       grpc.encoder().writeData(context, id, prefix, 0, false, context.newPromise());
     }
     written = grpc.encoder().writeData(context, id, part, 0, false, context.newPromise());
-    written.addListener(
-        done -> {
-          isReady = done.isSuccess();
-          onReady.run();
-        });
+    written.addListener(done -> {
+      isReady = done.isSuccess();
+      onReady.run();
+    });
   }
 
   /** Waits for the last part, which must count against the send budget until it is written. */

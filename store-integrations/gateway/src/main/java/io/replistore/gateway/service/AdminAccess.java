@@ -56,15 +56,14 @@ public final class AdminAccess {
     Users before = permit.users();
     return permit
         .after(run(user, namespace, view))
-        .thenApply(
-            result -> {
-              if (!permit.users().isSameAs(before)) {
-                throw Status.UNAVAILABLE
-                    .withDescription("users or roles changed during the request; retry")
-                    .asRuntimeException();
-              }
-              return result;
-            });
+        .thenApply(result -> {
+          if (!permit.users().isSameAs(before)) {
+            throw Status.UNAVAILABLE
+                .withDescription("users or roles changed during the request; retry")
+                .asRuntimeException();
+          }
+          return result;
+        });
   }
 
   private <T> CompletableFuture<T> run(Caller user, Bytes namespace, Function<Admin, T> call) {

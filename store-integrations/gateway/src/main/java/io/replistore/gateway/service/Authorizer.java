@@ -129,15 +129,14 @@ public final class Authorizer {
       CompletableFuture<Boolean> first, Message request, Caller caller, Permit permit) {
     return first
         .thenCompose(granted -> permit.confirm())
-        .exceptionallyCompose(
-            failure -> {
-              if (!Permit.isRejection(failure)) {
-                return CompletableFuture.failedFuture(failure);
-              }
-              return Permissions.isLocal(request)
-                  ? authenticator.current().applied().thenCompose(permit::check)
-                  : permit.refresh(caller.timeout());
-            });
+        .exceptionallyCompose(failure -> {
+          if (!Permit.isRejection(failure)) {
+            return CompletableFuture.failedFuture(failure);
+          }
+          return Permissions.isLocal(request)
+              ? authenticator.current().applied().thenCompose(permit::check)
+              : permit.refresh(caller.timeout());
+        });
   }
 
   private CompletableFuture<Boolean> check(Message request, Caller caller, Access access) {
@@ -169,12 +168,11 @@ public final class Authorizer {
     return ErrorMapping.unlessLeaseUnknown(
             caller.async().leases().hasKeyIn(LeaseId.of(lease), forbidden),
             () -> CompletableFuture.completedFuture(false))
-        .thenApply(
-            isForbidden -> {
-              if (isForbidden) {
-                throw EtcdStatus.NOT_PERMITTED.exception();
-              }
-              return true;
-            });
+        .thenApply(isForbidden -> {
+          if (isForbidden) {
+            throw EtcdStatus.NOT_PERMITTED.exception();
+          }
+          return true;
+        });
   }
 }

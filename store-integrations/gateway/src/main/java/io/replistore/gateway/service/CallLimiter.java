@@ -268,11 +268,10 @@ public final class CallLimiter implements AutoCloseable {
     public CompletableFuture<?> next(Q request) {
       return authorizer
           .passInStream(request, caller, () -> requests.next(request).thenApply(done -> true))
-          .exceptionally(
-              failure -> {
-                responses.fail(failure);
-                return false;
-              })
+          .exceptionally(failure -> {
+            responses.fail(failure);
+            return false;
+          })
           // A client that sends without reading would fill the heap with responses.
           .thenCompose(done -> responses.whenRead());
     }

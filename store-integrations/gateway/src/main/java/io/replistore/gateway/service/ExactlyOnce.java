@@ -168,14 +168,13 @@ public final class ExactlyOnce {
     MemberExtensions.of(caller.direct())
         .writeId(ANY)
         .filter(now -> now.afterIndex() >= indexMin)
-        .ifPresent(
-            now ->
-                caller
-                    .extensions()
-                    .reply(
-                        ExtensionNames.TICKET,
-                        HEX.toHexDigits(now.history())
-                            + HEX.toHexDigits(now.afterIndex())
-                            + HEX.toHexDigits((long) user(caller).hashCode())));
+        .ifPresent(now ->
+            caller
+                .extensions()
+                .reply(
+                    ExtensionNames.TICKET,
+                    HEX.toHexDigits(now.history())
+                        + HEX.toHexDigits(now.afterIndex())
+                        + HEX.toHexDigits((long) user(caller).hashCode())));
   }
 }

@@ -72,11 +72,10 @@ public final class FencedWrite<T> {
     }
     return write
         .to(fenced.get(), timeout)
-        .exceptionallyCompose(
-            failure ->
-                ErrorMapping.unwrapped(failure) instanceof ConditionFailedException
-                    ? permit.refresh(remaining()).thenCompose(granted -> retry(failure))
-                    : CompletableFuture.failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            ErrorMapping.unwrapped(failure) instanceof ConditionFailedException
+                ? permit.refresh(remaining()).thenCompose(granted -> retry(failure))
+                : CompletableFuture.failedFuture(failure));
   }
 
   /** The failure is remembered for an ID, so only the client can retry, with a new one. */

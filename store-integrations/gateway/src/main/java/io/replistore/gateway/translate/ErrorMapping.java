@@ -171,11 +171,10 @@ public final class ErrorMapping {
   /** The result of {@code call}, or {@code otherwise} if there is no such lease. */
   public static <T> CompletableFuture<T> unlessLeaseUnknown(
       CompletableFuture<T> call, Supplier<CompletableFuture<T>> otherwise) {
-    return call.exceptionallyCompose(
-        failure ->
-            unwrapped(failure) instanceof LeaseNotFoundException
-                ? otherwise.get()
-                : CompletableFuture.failedFuture(failure));
+    return call.exceptionallyCompose(failure ->
+        unwrapped(failure) instanceof LeaseNotFoundException
+            ? otherwise.get()
+            : CompletableFuture.failedFuture(failure));
   }
 
   @SuppressWarnings("deprecation") // An application's own store may throw the former superclass.

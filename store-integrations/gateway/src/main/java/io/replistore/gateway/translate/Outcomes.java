@@ -48,13 +48,12 @@ public final class Outcomes {
   public static <T> void of(
       CompletableFuture<T> future, BiConsumer<T, @Nullable Throwable> action) {
     CompletableFuture<T> unused =
-        future.whenComplete(
-            (response, failure) -> {
-              try {
-                action.accept(response, failure);
-              } catch (RuntimeException | Error e) {
-                log.error("cannot handle a response", e);
-              }
-            });
+        future.whenComplete((response, failure) -> {
+          try {
+            action.accept(response, failure);
+          } catch (RuntimeException | Error e) {
+            log.error("cannot handle a response", e);
+          }
+        });
   }
 }

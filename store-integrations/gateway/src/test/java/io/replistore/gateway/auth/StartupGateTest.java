@@ -40,16 +40,15 @@ class StartupGateTest {
       CompletableFuture<?> unused =
           readiness
               .await()
-              .thenAccept(
-                  turn -> {
-                    passed.add(request);
-                    if (request.equals("watch")) {
-                      assertThat(readiness.isReached()).isFalse();
-                      CompletableFuture<?> last =
-                          readiness.await().thenAccept(done -> passed.add("late put"));
-                      assertThat(last).isNotDone();
-                    }
-                  });
+              .thenAccept(turn -> {
+                passed.add(request);
+                if (request.equals("watch")) {
+                  assertThat(readiness.isReached()).isFalse();
+                  CompletableFuture<?> last =
+                      readiness.await().thenAccept(done -> passed.add("late put"));
+                  assertThat(last).isNotDone();
+                }
+              });
     }
     assertThat(passed).isEmpty();
     assertThat(loads).hasValue(1);

@@ -36,16 +36,15 @@ class LastBackupTest {
       assertThat(LastBackup.atLeader(cluster.followers().get(0).store().cluster())).isNull();
       cluster.members().forEach(member -> schedule(member.store()));
       await()
-          .untilAsserted(
-              () -> {
-                ReplicatedStore leader = cluster.leader().store();
-                new RequestMetrics().sample(leader);
-                String reported = LastBackup.atLeader(cluster.followers().get(0).store().cluster());
-                assertThat(leader.monitoring().scheduledBackups().get(0).newest())
-                    .map(Instant::toString)
-                    .get()
-                    .isEqualTo(reported);
-              });
+          .untilAsserted(() -> {
+            ReplicatedStore leader = cluster.leader().store();
+            new RequestMetrics().sample(leader);
+            String reported = LastBackup.atLeader(cluster.followers().get(0).store().cluster());
+            assertThat(leader.monitoring().scheduledBackups().get(0).newest())
+                .map(Instant::toString)
+                .get()
+                .isEqualTo(reported);
+          });
     }
   }
 

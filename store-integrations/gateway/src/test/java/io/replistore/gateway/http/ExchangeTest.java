@@ -58,45 +58,42 @@ class ExchangeTest {
 
   @Test
   void chunkedResponse_endedOnTheEventLoop_endsAfterChunksOfOtherThreads() throws Exception {
-    withExchange(
-        (channel, exchange) -> {
-          channel
-              .eventLoop()
-              .submit(
-                  () -> {
-                    CompletableFuture.runAsync(
-                            () -> {
-                              exchange.begin("application/json");
-                              exchange.send("{}");
-                            })
-                        .join();
-                    exchange.end();
-                  })
-              .sync();
-          await().until(() -> written.size() == 3);
-          assertThat(written.get(0)).isInstanceOf(HttpResponse.class);
-          assertThat(written.get(2)).isSameAs(LastHttpContent.EMPTY_LAST_CONTENT);
-        });
+    withExchange((channel, exchange) -> {
+      channel
+          .eventLoop()
+          .submit(() -> {
+            CompletableFuture.runAsync(
+                    () -> {
+                      exchange.begin("application/json");
+                      exchange.send("{}");
+                    })
+                .join();
+            exchange.end();
+          })
+          .sync();
+      await().until(() -> written.size() == 3);
+      assertThat(written.get(0)).isInstanceOf(HttpResponse.class);
+      assertThat(written.get(2)).isSameAs(LastHttpContent.EMPTY_LAST_CONTENT);
+    });
   }
 
   @Test
   void chunks_writtenOnTheEventLoop_areSentIndividually() throws Exception {
-    withExchange(
-        (channel, exchange) -> {
-          List<Integer> writtenBefore = new CopyOnWriteArrayList<>();
-          Runnable sendWhatFits =
-              () -> {
-                while (exchange.isWritable() && writtenBefore.size() < 3) {
-                  writtenBefore.add(written.size());
-                  exchange.send("{}");
-                }
-              };
-          exchange.whenWritable(sendWhatFits);
+    withExchange((channel, exchange) -> {
+      List<Integer> writtenBefore = new CopyOnWriteArrayList<>();
+      Runnable sendWhatFits =
+          () -> {
+            while (exchange.isWritable() && writtenBefore.size() < 3) {
+              writtenBefore.add(written.size());
+              exchange.send("{}");
+            }
+          };
+      exchange.whenWritable(sendWhatFits);
 
-          channel.eventLoop().submit(sendWhatFits).sync();
+      channel.eventLoop().submit(sendWhatFits).sync();
 
-          await().until(() -> written.size() == 3);
-          assertThat(writtenBefore).containsExactly(0, 1, 2);
-        });
+      await().until(() -> written.size() == 3);
+      assertThat(writtenBefore).containsExactly(0, 1, 2);
+    });
   }
 }

@@ -45,11 +45,10 @@ class PermitTest {
                   List.of(),
                   ConnectionResources.sharing(1, 1).get()));
       await()
-          .until(
-              () -> {
-                System.gc();
-                return permit.get() == null;
-              });
+          .until(() -> {
+            System.gc();
+            return permit.get() == null;
+          });
     }
   }
 

@@ -97,22 +97,20 @@ final class BoundJobs implements Subscription {
       Map<String, V> current,
       BiFunction<String, V, Entry<T>> add,
       BiFunction<T, V, T> change) {
-    entries.forEach(
-        (name, entry) -> {
-          if (!current.containsKey(name)) {
-            entry.meters.forEach(this::remove);
-          }
-        });
+    entries.forEach((name, entry) -> {
+      if (!current.containsKey(name)) {
+        entry.meters.forEach(this::remove);
+      }
+    });
     entries.keySet().retainAll(current.keySet());
-    current.forEach(
-        (name, value) -> {
-          Entry<T> known = entries.get(name);
-          if (known == null) {
-            entries.put(name, add.apply(name, value));
-          } else {
-            known.source = change.apply(known.source, value);
-          }
-        });
+    current.forEach((name, value) -> {
+      Entry<T> known = entries.get(name);
+      if (known == null) {
+        entries.put(name, add.apply(name, value));
+      } else {
+        known.source = change.apply(known.source, value);
+      }
+    });
   }
 
   /** Compares identities, because a reopened store may have replaced the meter with its own. */

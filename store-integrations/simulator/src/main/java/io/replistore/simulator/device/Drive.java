@@ -338,15 +338,14 @@ public final class Drive implements TaskGroup.Disk {
 
   /** Precedes a native call that fills and syncs {@code directory}, but not its parent. */
   void beginNativeDirectory(String directory) {
-    PageCache.quietly(
-        () -> {
-          Path path = Path.of(directory);
-          if (Files.isDirectory(path)) {
-            cache.syncedNatively(path);
-          } else if (Files.isDirectory(path.toAbsolutePath().resolveSibling(""))) {
-            cache.creating(path).run();
-          }
-        });
+    PageCache.quietly(() -> {
+      Path path = Path.of(directory);
+      if (Files.isDirectory(path)) {
+        cache.syncedNatively(path);
+      } else if (Files.isDirectory(path.toAbsolutePath().resolveSibling(""))) {
+        cache.creating(path).run();
+      }
+    });
   }
 
   /** Waits for RocksDB's own threads, so that their timing does not affect the run. */

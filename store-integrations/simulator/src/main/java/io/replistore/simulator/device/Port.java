@@ -105,13 +105,12 @@ final class Port implements NetworkPort {
 
   @Override
   public Optional<Executor> ownThread() {
-    return Optional.of(
-        task -> {
-          if (isClosed) {
-            throw new RejectedExecutionException("the port is closed");
-          }
-          loop.execute(() -> runChecked(task));
-        });
+    return Optional.of(task -> {
+      if (isClosed) {
+        throw new RejectedExecutionException("the port is closed");
+      }
+      loop.execute(() -> runChecked(task));
+    });
   }
 
   /** Ends its connections without calling their listeners. */

@@ -25,39 +25,36 @@ public final class RecipeHooks {
 
   @Hook(value = AFTER, type = HANDLE, methods = "<init>", anyArguments = true)
   public static void acquired(Object handle) {
-    observe(
-        (world, process) -> {
-          String action = handle instanceof Leadership ? " wins the election " : " acquires ";
-          world.timeline().addHolder(process.name() + action + handle);
-          world.tally().add(Tally.ACQUISITIONS);
-          world.holds().add(((LockHandle) handle).acquisition(), process, handle.toString());
-        });
+    observe((world, process) -> {
+      String action = handle instanceof Leadership ? " wins the election " : " acquires ";
+      world.timeline().addHolder(process.name() + action + handle);
+      world.tally().add(Tally.ACQUISITIONS);
+      world.holds().add(((LockHandle) handle).acquisition(), process, handle.toString());
+    });
   }
 
   @Hook(value = BEFORE, type = CLAIM, methods = "start")
   public static void claimed(Object object) {
-    observe(
-        (world, process) -> {
-          Claim claim = (Claim) object;
-          String item = "the queue item of revision " + claim.added().value();
-          world
-              .timeline()
-              .addHolder(process.name() + " claims " + item + ", delivery " + claim.deliveries());
-          world.tally().add(Tally.CLAIMS);
-          world.holds().add(claim, process, item);
-        });
+    observe((world, process) -> {
+      Claim claim = (Claim) object;
+      String item = "the queue item of revision " + claim.added().value();
+      world
+          .timeline()
+          .addHolder(process.name() + " claims " + item + ", delivery " + claim.deliveries());
+      world.tally().add(Tally.CLAIMS);
+      world.holds().add(claim, process, item);
+    });
   }
 
   @Hook(value = BEFORE, type = ACQUISITION, methods = "lose")
   public static void lost(Object hold, LossReason reason) {
-    observe(
-        (world, process) ->
-            world
-                .holds()
-                .remove(hold)
-                .filter(name -> !isClosed(reason))
-                .map(name -> process.name() + " learns that it has lost " + name)
-                .ifPresent(world.timeline()::add));
+    observe((world, process) ->
+        world
+            .holds()
+            .remove(hold)
+            .filter(name -> !isClosed(reason))
+            .map(name -> process.name() + " learns that it has lost " + name)
+            .ifPresent(world.timeline()::add));
   }
 
   @Hook(value = BEFORE, type = CLAIM, methods = "lose")
@@ -86,13 +83,12 @@ public final class RecipeHooks {
 
   @Hook(value = BEFORE, type = SESSION, methods = "afterEnd")
   public static void sessionEnded(Object session, LossReason reason) {
-    observe(
-        (world, process) -> {
-          if (!isClosed(reason)) {
-            world.timeline().add(process.name() + " learns that its session is lost: " + reason);
-            world.tally().add(Tally.LOST_SESSIONS);
-          }
-        });
+    observe((world, process) -> {
+      if (!isClosed(reason)) {
+        world.timeline().add(process.name() + " learns that its session is lost: " + reason);
+        world.tally().add(Tally.LOST_SESSIONS);
+      }
+    });
   }
 
   private static boolean isClosed(LossReason reason) {

@@ -89,12 +89,11 @@ final class SyncLedger {
     return voters.isQuorum(holders)
         || configurations.entrySet().stream()
             .filter(later -> follows(later.getKey(), entry))
-            .anyMatch(
-                later -> {
-                  Set<PeerId> both = holdersOf(later.getKey());
-                  both.retainAll(holders);
-                  return later.getValue().isQuorum(both);
-                });
+            .anyMatch(later -> {
+              Set<PeerId> both = holdersOf(later.getKey());
+              both.retainAll(holders);
+              return later.getValue().isQuorum(both);
+            });
   }
 
   private static boolean follows(LogId later, LogId entry) {

@@ -48,12 +48,11 @@ public final class FailureHooks {
   private static void onCaught(Task me, Throwable assertion, boolean isNamed) {
     List<Class<?>> stack =
         StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
-            .walk(
-                frames ->
-                    frames
-                        .<Class<?>>map(StackWalker.StackFrame::getDeclaringClass)
-                        .dropWhile(type -> type == FailureHooks.class)
-                        .toList());
+            .walk(frames ->
+                frames
+                    .<Class<?>>map(StackWalker.StackFrame::getDeclaringClass)
+                    .dropWhile(type -> type == FailureHooks.class)
+                    .toList());
     if (isNamed || catchesForTheTest(me, stack)) {
       me.scheduler.lostFailures().remove(assertion);
     } else {

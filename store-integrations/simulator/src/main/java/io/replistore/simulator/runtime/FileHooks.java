@@ -183,9 +183,8 @@ public final class FileHooks {
   public static void write(Object channel, @Nullable ByteBuffer source) {
     if (isObserved() && channel instanceof FileChannel file) {
       // position() would close the channel of an interrupted thread, and its exception is dropped.
-      send(
-          events ->
-              events.writing(file, Thread.currentThread().isInterrupted() ? 0 : file.position()));
+      send(events ->
+          events.writing(file, Thread.currentThread().isInterrupted() ? 0 : file.position()));
     }
   }
 

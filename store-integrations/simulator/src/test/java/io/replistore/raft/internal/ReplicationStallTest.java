@@ -43,11 +43,10 @@ class ReplicationStallTest {
     LogManager manager = node(leader).logManager();
     ThreadId replicator = replicator(leader, member);
     await()
-        .until(
-            () -> {
-              long waits = Replicator.of(replicator).waitId();
-              return waits >= 0 && manager.removeWaiter(waits);
-            });
+        .until(() -> {
+          long waits = Replicator.of(replicator).waitId();
+          return waits >= 0 && manager.removeWaiter(waits);
+        });
   }
 
   @Test
@@ -61,20 +60,18 @@ class ReplicationStallTest {
       List<Condition> received = new CopyOnWriteArrayList<>();
       store
           .cluster()
-          .addHealthListener(
-              health ->
-                  health.members().stream()
-                      .filter(m -> m.member().id().equals(id(stalled)))
-                      .forEach(m -> received.add(m.condition())));
+          .addHealthListener(health ->
+              health.members().stream()
+                  .filter(m -> m.member().id().equals(id(stalled)))
+                  .forEach(m -> received.add(m.condition())));
       loseTheWakeUp(cluster.member(leader), stalled);
       long term = store.status().term().value();
       store.kv().put("k", "after");
 
       await()
           .atMost(ChangingCluster.LONG)
-          .until(
-              () ->
-                  cluster.get(stalled).kv().get("k", o -> o.serializable()).utf8().equals("after"));
+          .until(() ->
+              cluster.get(stalled).kv().get("k", o -> o.serializable()).utf8().equals("after"));
       assertThat(store.status().term().value()).as("the leader is unchanged").isEqualTo(term);
       await().until(() -> received.contains(Condition.STALLED));
       await().until(() -> received.get(received.size() - 1) == Condition.HEALTHY);
@@ -115,9 +112,8 @@ class ReplicationStallTest {
 
       await()
           .atMost(ChangingCluster.LONG)
-          .until(
-              () ->
-                  cluster.get(stalled).kv().get("k", o -> o.serializable()).utf8().equals("after"));
+          .until(() ->
+              cluster.get(stalled).kv().get("k", o -> o.serializable()).utf8().equals("after"));
     }
   }
 }

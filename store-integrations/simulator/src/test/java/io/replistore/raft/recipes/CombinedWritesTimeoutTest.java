@@ -24,11 +24,10 @@ class CombinedWritesTimeoutTest {
     member.call(() -> member.store().coordination().latch("l").trySetCount(5));
     simulation.network().isolate(member);
     Runnable countDown = () -> member.store().coordination().latch("l").countDown();
-    member.call(
-        () -> {
-          new Thread(() -> assertThat(catchThrowable(countDown::run)).isNotNull()).start();
-          return true;
-        });
+    member.call(() -> {
+      new Thread(() -> assertThat(catchThrowable(countDown::run)).isNotNull()).start();
+      return true;
+    });
     simulation.sleep(Duration.ofSeconds(1));
     Duration begun = simulation.elapsed();
 

@@ -49,13 +49,9 @@ class ConfigHistoryCostTest {
     List<ConfigView<Integer>> views =
         IntStream.range(0, count)
             .mapToObj(i -> hosts.get(i % hosts.size()))
-            .map(
-                host ->
-                    host.call(
-                        () ->
-                            host.store()
-                                .coordination()
-                                .config("/c/", values -> values.integer("n", 0))))
+            .map(host ->
+                host.call(() ->
+                    host.store().coordination().config("/c/", values -> values.integer("n", 0))))
             .toList();
     simulation.sleep(Duration.ofSeconds(4));
     hosts.forEach(this::countWrites);
@@ -63,11 +59,10 @@ class ConfigHistoryCostTest {
     SimulatedMember author = hosts.get(0);
     for (int i = 1; i <= CHANGES; i++) {
       String value = "" + i;
-      author.call(
-          () ->
-              isDirect
-                  ? author.store().kv().put("/c/n", value)
-                  : views.get(0).change(edit -> edit.put("n", value)));
+      author.call(() ->
+          isDirect
+              ? author.store().kv().put("/c/n", value)
+              : views.get(0).change(edit -> edit.put("n", value)));
       simulation.sleep(Duration.ofSeconds(4));
     }
     int counted = writes;

@@ -61,21 +61,19 @@ class FailoverTimeTest {
     Simulation simulation = Simulation.current();
     Tenure tenure = new Tenure(new CompletableFuture<>(), new CompletableFuture<>());
     var unused =
-        member.call(
-            () ->
-                member
-                    .store()
-                    .coordination()
-                    .election("job")
-                    .worker(
-                        leadership -> {
-                          tenure.start().complete(simulation.elapsed());
-                          try {
-                            new CountDownLatch(1).await();
-                          } finally {
-                            tenure.end().complete(simulation.elapsed());
-                          }
-                        }));
+        member.call(() ->
+            member
+                .store()
+                .coordination()
+                .election("job")
+                .worker(leadership -> {
+                  tenure.start().complete(simulation.elapsed());
+                  try {
+                    new CountDownLatch(1).await();
+                  } finally {
+                    tenure.end().complete(simulation.elapsed());
+                  }
+                }));
     return tenure;
   }
 }

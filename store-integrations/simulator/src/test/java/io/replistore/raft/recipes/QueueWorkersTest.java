@@ -56,11 +56,10 @@ class QueueWorkersTest {
   private void add(int items, int pauseMillis) {
     SimulatedMember producer = cluster.leader();
     for (int i = 0; i < items; i++) {
-      producer.call(
-          () -> {
-            new Thread(() -> orders(producer).add("order")).start();
-            return true;
-          });
+      producer.call(() -> {
+        new Thread(() -> orders(producer).add("order")).start();
+        return true;
+      });
       simulation.sleep(Duration.ofMillis(pauseMillis));
     }
   }

@@ -85,10 +85,9 @@ class RegistryOnClusterTest {
   private void awaitBack(Registration registration) {
     await()
         .atMost(TIMEOUT)
-        .until(
-            () ->
-                registration.state() == State.REGISTERED
-                    && registry(other).discover("orders").equals(List.of(INSTANCE)));
+        .until(() ->
+            registration.state() == State.REGISTERED
+                && registry(other).discover("orders").equals(List.of(INSTANCE)));
   }
 
   @Test

@@ -113,11 +113,10 @@ final class AbandonedSessions {
   }
 
   private void await(BooleanSupplier condition) {
-    operator.inTime(
-        () -> {
-          while (!condition.getAsBoolean()) {
-            simulation.sleep(POLL);
-          }
-        });
+    operator.inTime(() -> {
+      while (!condition.getAsBoolean()) {
+        simulation.sleep(POLL);
+      }
+    });
   }
 }

@@ -252,11 +252,10 @@ final class AimedFaults {
 
   private HeldLock lockOn(SimulatedMember member) {
     CompletableFuture<HeldLock> held = new CompletableFuture<>();
-    operator.inTime(
-        () ->
-            operator.retry(
-                List.of(member),
-                store -> held.complete(store.coordination().lock("probe").lock(PROBE_TTL))));
+    operator.inTime(() ->
+        operator.retry(
+            List.of(member),
+            store -> held.complete(store.coordination().lock("probe").lock(PROBE_TTL))));
     return held.join();
   }
 

@@ -105,17 +105,12 @@ final class BulkWorkload extends RecipeWorkload {
                                   event -> event.revision().value(),
                                   LinkedHashMap::new,
                                   Collectors.counting()));
-                  sizes.forEach(
-                      (revision, size) -> {
-                        check(
-                            revision > last[0] && size == KEYS,
-                            size
-                                + " events of revision "
-                                + revision
-                                + " follow revision "
-                                + last[0]);
-                        last[0] = revision;
-                      });
+                  sizes.forEach((revision, size) -> {
+                    check(
+                        revision > last[0] && size == KEYS,
+                        size + " events of revision " + revision + " follow revision " + last[0]);
+                    last[0] = revision;
+                  });
                   pause(oneIn(3) ? 4_000 : 10);
                 });
     repeat(

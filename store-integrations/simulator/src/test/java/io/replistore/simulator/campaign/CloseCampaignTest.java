@@ -51,14 +51,13 @@ class CloseCampaignTest {
       chosen.add("a");
     }
     SimulatedCluster cluster =
-        simulation.cluster(
-            o ->
-                o.config(
-                        builder -> {
-                          config.set(builder);
-                          return builder.snapshotEntries(15);
-                        })
-                    .application(store -> run(simulation, store)));
+        simulation.cluster(o ->
+            o.config(
+                    builder -> {
+                      config.set(builder);
+                      return builder.snapshotEntries(15);
+                    })
+                .application(store -> run(simulation, store)));
 
     if (!isDuringBootstrap) {
       chosen.add(random.nextBoolean() ? cluster.leader().name() : "b");

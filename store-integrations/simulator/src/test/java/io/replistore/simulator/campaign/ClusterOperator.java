@@ -225,11 +225,10 @@ final class ClusterOperator {
 
   /** Restarts all members with the default options, except for {@code changes}. */
   void redeploy(Consumer<RaftStoreConfig.Builder> changes) {
-    deployment.setOptions(
-        (name, config) -> {
-          Tuning.DEFAULTS.applyTo(config);
-          changes.accept(config);
-        });
+    deployment.setOptions((name, config) -> {
+      Tuning.DEFAULTS.applyTo(config);
+      changes.accept(config);
+    });
     shutDown(cluster.members());
     cluster.awaitHealthy();
   }
@@ -270,17 +269,14 @@ final class ClusterOperator {
   void deployRolling() {
     simulation.note("operator: begins a rolling deployment");
     for (SimulatedMember member : dice.some(cluster.members(), cluster.members().size())) {
-      injector.execute(
-          () -> {
-            attempt(member, deployment.clients::closeGateway);
-            member.stop();
-          });
+      injector.execute(() -> {
+        attempt(member, deployment.clients::closeGateway);
+        member.stop();
+      });
       dice.sleepUpTo(dice.oneOf(50, 1_500));
       member.restart();
-      inTime(
-          () ->
-              await(
-                  List.of(member), store -> Optional.of(store.cluster()).filter(Cluster::isReady)));
+      inTime(() ->
+          await(List.of(member), store -> Optional.of(store.cluster()).filter(Cluster::isReady)));
       dice.sleepUpTo(1_000);
     }
   }

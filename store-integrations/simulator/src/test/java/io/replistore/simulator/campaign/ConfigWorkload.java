@@ -59,11 +59,10 @@ final class ConfigWorkload extends RecipeWorkload {
         own(store, store.coordination().config(PREFIX, ConfigWorkload::readShare));
     Revision[] last = {Revision.ZERO};
     var unused =
-        view.addListener(
-            now -> {
-              check(!now.revision().isBefore(last[0]), now + " follows " + last[0]);
-              last[0] = now.revision();
-            });
+        view.addListener(now -> {
+          check(!now.revision().isBefore(last[0]), now + " follows " + last[0]);
+          last[0] = now.revision();
+        });
     unused = view.addListener(version -> defect.accept(store));
     views.put(store, view);
     repeat(

@@ -117,15 +117,14 @@ record DataFiles(Simulation simulation, SimulatedMember member) {
     return names().stream()
         .filter(name -> name.matches("((kept/[^/]+|damaged|before-recovery)/)?IDENTITY"))
         .map(name -> pathOf(name).getParent())
-        .anyMatch(
-            directory -> {
-              try {
-                var unused = RaftRecovery.backup(directory, backup, options -> options);
-                return Backup.open(backup).get(key).isPresent();
-              } catch (InvalidConfigException empty) {
-                return false;
-              }
-            });
+        .anyMatch(directory -> {
+          try {
+            var unused = RaftRecovery.backup(directory, backup, options -> options);
+            return Backup.open(backup).get(key).isPresent();
+          } catch (InvalidConfigException empty) {
+            return false;
+          }
+        });
   }
 
   void copyTo(Path target) {

@@ -169,12 +169,11 @@ final class Deployment {
       config.join(names().filter(other -> !other.equals(name)).map(entry).toArray(String[]::new));
     }
     plan.gracePeriod()
-        .ifPresent(
-            gracePeriod ->
-                config
-                    .voters(plan.voters())
-                    .autopilotGracePeriod(gracePeriod)
-                    .zone("zone-" + name.charAt(0) % 3));
+        .ifPresent(gracePeriod ->
+            config
+                .voters(plan.voters())
+                .autopilotGracePeriod(gracePeriod)
+                .zone("zone-" + name.charAt(0) % 3));
     if (founders.contains(name) && plan.neverBootstraps() && isBootstrapped) {
       config.neverBootstraps();
     }

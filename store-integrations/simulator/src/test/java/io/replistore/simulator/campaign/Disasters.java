@@ -163,15 +163,14 @@ final class Disasters {
     while (true) {
       MatchResult advice =
           operator.othersThan(lost).stream()
-              .map(
-                  member ->
-                      operator.await(
-                          List.of(member),
-                          store ->
-                              ADVICE
-                                  .matcher(store.cluster().localHealth().reason())
-                                  .results()
-                                  .findFirst()))
+              .map(member ->
+                  operator.await(
+                      List.of(member),
+                      store ->
+                          ADVICE
+                              .matcher(store.cluster().localHealth().reason())
+                              .results()
+                              .findFirst()))
               .max(Comparator.comparingLong(found -> Long.parseLong(found.group(2))))
               .orElseThrow();
       deployment.forceNewCluster(advice.group(1));
@@ -260,12 +259,11 @@ final class Disasters {
   private Revision awaitBackup() {
     Revision written = operator.get(ledger::write);
     simulation.note("operator: waits for a backup of revision " + written);
-    operator.inTime(
-        () -> {
-          while (archive().clusters().stream().allMatch(one -> one.revision().isBefore(written))) {
-            simulation.sleep(Duration.ofMillis(500));
-          }
-        });
+    operator.inTime(() -> {
+      while (archive().clusters().stream().allMatch(one -> one.revision().isBefore(written))) {
+        simulation.sleep(Duration.ofMillis(500));
+      }
+    });
     return written;
   }
 
@@ -311,11 +309,10 @@ final class Disasters {
   }
 
   private void verify(WriteLedger.Loss loss) {
-    operator.inTime(
-        () -> {
-          operator.retry(loss::verify);
-          changes.awaitSettled();
-        });
+    operator.inTime(() -> {
+      operator.retry(loss::verify);
+      changes.awaitSettled();
+    });
     cluster.awaitHealthy();
   }
 

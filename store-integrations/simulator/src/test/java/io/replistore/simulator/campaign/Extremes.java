@@ -150,17 +150,16 @@ final class Extremes {
     CompletableFuture<Void> released = new CompletableFuture<>();
     List<Revision> received = new ArrayList<>();
     Watcher watcher =
-        member.call(
-            () ->
-                member
-                    .store()
-                    .watch()
-                    .prefix(
-                        PREFIX,
-                        signal -> {
-                          released.join();
-                          signal.events().forEach(event -> received.add(event.revision()));
-                        }));
+        member.call(() ->
+            member
+                .store()
+                .watch()
+                .prefix(
+                    PREFIX,
+                    signal -> {
+                      released.join();
+                      signal.events().forEach(event -> received.add(event.revision()));
+                    }));
     // A watcher that keeps up moves the window of recent events.
     Watcher prompt =
         member.call(() -> member.store().watch().prefix(PREFIX + "large", signal -> {}));
@@ -184,15 +183,14 @@ final class Extremes {
     SimulatedMember deposed = cluster.leader();
     simulation.network().isolate(deposed);
     long tail =
-        deposed.call(
-            () -> {
-              long last = deposed.store().metrics().log().lastIndex();
-              for (int i = 0; i < 60; i++) {
-                var unused =
-                    deposed.store().async().kv().put(Bytes.utf8(PREFIX + "lost"), LARGE, o -> o);
-              }
-              return last;
-            });
+        deposed.call(() -> {
+          long last = deposed.store().metrics().log().lastIndex();
+          for (int i = 0; i < 60; i++) {
+            var unused =
+                deposed.store().async().kv().put(Bytes.utf8(PREFIX + "lost"), LARGE, o -> o);
+          }
+          return last;
+        });
     SimulatedMember other = operator.othersThan(List.of(deposed)).get(0);
     operator.until(
         other,
@@ -297,21 +295,20 @@ final class Extremes {
     Topic<Long> topic =
         victim.call(() -> victim.store().coordination().topic("repair", Codec.int64()));
     Subscription subscription =
-        victim.call(
-            () ->
-                topic.subscribe(
-                    TopicStart.from(Revision.of(1)),
-                    new TopicListener<Long>() {
-                      @Override
-                      public void onMessages(TopicBatch<Long> batch) {
-                        batch.messages().forEach(message -> received.add(message.value()));
-                      }
+        victim.call(() ->
+            topic.subscribe(
+                TopicStart.from(Revision.of(1)),
+                new TopicListener<Long>() {
+                  @Override
+                  public void onMessages(TopicBatch<Long> batch) {
+                    batch.messages().forEach(message -> received.add(message.value()));
+                  }
 
-                      @Override
-                      public void onGap(TopicGap gap) {
-                        simulation.fail(gap + " although no message was removed");
-                      }
-                    }));
+                  @Override
+                  public void onGap(TopicGap gap) {
+                    simulation.fail(gap + " although no message was removed");
+                  }
+                }));
     for (long number = 0; number < 2; number++) {
       long message = number;
       operator.on(victim, store -> topic.publish(message));

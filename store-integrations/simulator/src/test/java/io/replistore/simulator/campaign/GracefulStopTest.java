@@ -59,14 +59,13 @@ class GracefulStopTest {
   private Duration longestPutDuring(ReplicatedStore store, Runnable stop) throws Exception {
     store.kv().put("k", "v");
     FutureTask<Boolean> writer =
-        new FutureTask<>(
-            () -> {
-              while (!isOver) {
-                longest = Collections.max(List.of(longest, timeOf(() -> store.kv().put("k", "v"))));
-                simulation.sleep(Duration.ofMillis(5));
-              }
-              return true;
-            });
+        new FutureTask<>(() -> {
+          while (!isOver) {
+            longest = Collections.max(List.of(longest, timeOf(() -> store.kv().put("k", "v"))));
+            simulation.sleep(Duration.ofMillis(5));
+          }
+          return true;
+        });
     new Thread(writer, "writer").start();
     stop.run();
     simulation.sleep(Duration.ofSeconds(1));

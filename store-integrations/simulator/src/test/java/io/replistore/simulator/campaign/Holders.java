@@ -52,12 +52,11 @@ final class Holders {
     admin
         .lock(kind, name)
         .flatMap(lock -> lock.holders().stream().findFirst())
-        .ifPresent(
-            holder -> {
-              released.add(holder.token());
-              simulation.note("operator: releases " + resource + " with token " + holder.token());
-              admin.release(kind, name, holder.token());
-            });
+        .ifPresent(holder -> {
+          released.add(holder.token());
+          simulation.note("operator: releases " + resource + " with token " + holder.token());
+          admin.release(kind, name, holder.token());
+        });
   }
 
   final class Holder {

@@ -34,9 +34,8 @@ final class InspectionWorkload extends RecipeWorkload {
     Cluster cluster = store.cluster();
     var unusedMembers = cluster.addMembershipListener(members -> notified.put(store, members));
     var unusedHealth =
-        cluster.addHealthListener(
-            health ->
-                check(health.reportedBy().equals(cluster.self()), "foreign health: " + health));
+        cluster.addHealthListener(health ->
+            check(health.reportedBy().equals(cluster.self()), "foreign health: " + health));
     var unusedTimings = store.monitoring().addTimingListener(new TimingListener() {});
     repeat(3_000, () -> queryLocally(store));
     repeat(4_000, () -> queryLeader(cluster));

@@ -52,13 +52,10 @@ final class InstanceEndpoint extends ForwardingEndpoint {
    */
   @Override
   public long revision() {
-    return call(
-        () ->
-            Math.max(
-                instance instanceof SimulatedMember
-                    ? StoreInternals.revisionBeforeReopen(store)
-                    : 0,
-                super.revision()));
+    return call(() ->
+        Math.max(
+            instance instanceof SimulatedMember ? StoreInternals.revisionBeforeReopen(store) : 0,
+            super.revision()));
   }
 
   @Override

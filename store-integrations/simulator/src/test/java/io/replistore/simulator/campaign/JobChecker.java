@@ -307,11 +307,10 @@ final class JobChecker {
     dueTimes
         .filter(due -> !listed.contains(due) && !isGivenUp(due))
         .filter(due -> !returned.contains(due) && !hasSucceeded(due))
-        .forEach(
-            due ->
-                simulation.fail(
-                    "13.4: %s has neither succeeded nor is it listed; its calls: %s"
-                        .formatted(due, byDue.get(due))));
+        .forEach(due ->
+            simulation.fail(
+                "13.4: %s has neither succeeded nor is it listed; its calls: %s"
+                    .formatted(due, byDue.get(due))));
   }
 
   /** With an interval, each partition has due times of its own. */

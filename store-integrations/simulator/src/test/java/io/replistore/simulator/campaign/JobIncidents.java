@@ -80,13 +80,11 @@ final class JobIncidents {
     operator.redeploy(config -> {});
     Duration second = Duration.ofSeconds(1);
     ScheduledJob job =
-        member.call(
-            () ->
-                member
-                    .store()
-                    .coordination()
-                    .schedule(
-                        "hung", Schedule.every(second), this::block, o -> o.runTimeout(second)));
+        member.call(() ->
+            member
+                .store()
+                .coordination()
+                .schedule("hung", Schedule.every(second), this::block, o -> o.runTimeout(second)));
     operator.releaseOnceBlocked(
         member,
         "a run ignores its interrupt",
@@ -180,12 +178,11 @@ final class JobIncidents {
   }
 
   private ScheduledJob schedule(String name, Schedule schedule, JobHandler handler) {
-    return member.call(
-        () ->
-            member
-                .store()
-                .coordination()
-                .schedule(name, schedule, handler, o -> o.catchUp(Duration.ofHours(1))));
+    return member.call(() ->
+        member
+            .store()
+            .coordination()
+            .schedule(name, schedule, handler, o -> o.catchUp(Duration.ofHours(1))));
   }
 
   private static String idOf(String name) {

@@ -20,31 +20,28 @@ import java.util.concurrent.Semaphore;
 class JobScenariosTest {
   private static final long PERIOD_SECONDS = 120;
   private static final Schedule SCHEDULE =
-      Schedule.of(
-          time ->
-              Instant.ofEpochSecond((time.getEpochSecond() / PERIOD_SECONDS + 1) * PERIOD_SECONDS));
+      Schedule.of(time ->
+          Instant.ofEpochSecond((time.getEpochSecond() / PERIOD_SECONDS + 1) * PERIOD_SECONDS));
 
   @Simulated(seeds = 1)
   void tickKillsItsProcess_isLeftToTheOperatorAfterThreeAttempts(Simulation simulation) {
     List<String> dying = new ArrayList<>();
     List<Instant> attempts = new ArrayList<>();
     SimulatedCluster cluster =
-        simulation.cluster(
-            o ->
-                o.config(config -> config.sessionTtl(Duration.ofSeconds(4)))
-                    .application(
-                        store ->
-                            store
-                                .coordination()
-                                .schedule(
-                                    "settle",
-                                    SCHEDULE,
-                                    run -> {
-                                      attempts.add(run.dueTime());
-                                      dying.add(store.cluster().self().name());
-                                      new Semaphore(0).acquireUninterruptibly();
-                                    },
-                                    job -> job.catchUp(Duration.ofHours(6)))));
+        simulation.cluster(o ->
+            o.config(config -> config.sessionTtl(Duration.ofSeconds(4)))
+                .application(store ->
+                    store
+                        .coordination()
+                        .schedule(
+                            "settle",
+                            SCHEDULE,
+                            run -> {
+                              attempts.add(run.dueTime());
+                              dying.add(store.cluster().self().name());
+                              new Semaphore(0).acquireUninterruptibly();
+                            },
+                            job -> job.catchUp(Duration.ofHours(6)))));
     cluster.awaitHealthy();
 
     while (attempts.isEmpty()) {

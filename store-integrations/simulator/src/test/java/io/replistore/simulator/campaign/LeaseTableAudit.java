@@ -53,12 +53,11 @@ final class LeaseTableAudit {
 
   private void checkSchedule() {
     Set<Due> scheduled = new HashSet<>();
-    leases.forEach(
-        (id, lease) -> {
-          if (lease.isScheduled()) {
-            scheduled.add(Due.of(id, lease));
-          }
-        });
+    leases.forEach((id, lease) -> {
+      if (lease.isScheduled()) {
+        scheduled.add(Due.of(id, lease));
+      }
+    });
     Clock clock = Objects.requireNonNullElse(StoredLeases.clock(view.snapshot()), Clock.ZERO);
     check(
         clock.leases() == scheduled.size(),
@@ -85,12 +84,11 @@ final class LeaseTableAudit {
       check(latest != null && latest.lease() == id, "stale attachment", key);
       attached.add(id);
     }
-    leases.forEach(
-        (id, lease) ->
-            check(
-                !lease.isOfKey() || Collections.frequency(attached, id) == 1,
-                "a key's lease without exactly one key",
-                id));
+    leases.forEach((id, lease) ->
+        check(
+            !lease.isOfKey() || Collections.frequency(attached, id) == 1,
+            "a key's lease without exactly one key",
+            id));
   }
 
   private List<byte[]> rows(char part) {

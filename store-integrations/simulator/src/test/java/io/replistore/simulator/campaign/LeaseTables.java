@@ -36,15 +36,13 @@ final class LeaseTables {
   private static Set<String> defects(ClusterOperator operator) {
     List<Set<String>> tables = new ArrayList<>();
     Set<String> defects = new TreeSet<>();
-    operator.inTime(
-        () ->
-            operator.onEach(
-                store -> {
-                  var barrier = store.kv().get("?");
-                  LocalState state = StoreInternals.state(store);
-                  tables.add(state.read(LeaseTables::storedRows));
-                  defects.addAll(state.read(view -> LeaseTableAudit.defects(view, state.leases())));
-                }));
+    operator.inTime(() ->
+        operator.onEach(store -> {
+          var barrier = store.kv().get("?");
+          LocalState state = StoreInternals.state(store);
+          tables.add(state.read(LeaseTables::storedRows));
+          defects.addAll(state.read(view -> LeaseTableAudit.defects(view, state.leases())));
+        }));
     tables.stream()
         .flatMap(Set::stream)
         .filter(row -> !tables.stream().allMatch(table -> table.contains(row)))

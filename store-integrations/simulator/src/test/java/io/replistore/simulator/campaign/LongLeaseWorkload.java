@@ -52,11 +52,10 @@ final class LongLeaseWorkload extends RecipeWorkload {
   void verify(SimulatedCluster cluster) {
     stop();
     ReplicatedStore store = storeOf(cluster.leader());
-    renewed.forEach(
-        (lease, sent) ->
-            eventually(
-                "lease " + lease + " ages",
-                () -> checkAge(store, lease, sent).compareTo(LONG_TTL) < 0));
+    renewed.forEach((lease, sent) ->
+        eventually(
+            "lease " + lease + " ages",
+            () -> checkAge(store, lease, sent).compareTo(LONG_TTL) < 0));
     eventually(
         "the leases are revoked",
         () ->

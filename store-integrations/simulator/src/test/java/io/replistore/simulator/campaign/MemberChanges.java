@@ -193,10 +193,9 @@ final class MemberChanges {
     operator.simulation.sleep(delay);
     network.isolate(learner);
     operator.until(leader, store -> promotion.isDone());
-    operator.inTime(
-        () ->
-            operator.retry(
-                operator.othersThan(List.of(learner)), store -> store.kv().put("/promotion", "")));
+    operator.inTime(() ->
+        operator.retry(
+            operator.othersThan(List.of(learner)), store -> store.kv().put("/promotion", "")));
     network.heal();
     cluster.awaitHealthy();
     change("remove", learner, members -> members.remove(idOf(learner)));
@@ -221,12 +220,11 @@ final class MemberChanges {
     addLearner();
     awaitSettled();
     SimulatedMember demoted = dice.pick(operator.voters());
-    deployment.setOptions(
-        (name, config) -> {
-          if (name.equals(demoted.name())) {
-            config.neverVotes();
-          }
-        });
+    deployment.setOptions((name, config) -> {
+      if (name.equals(demoted.name())) {
+        config.neverVotes();
+      }
+    });
     demoted.stop();
     demoted.restart();
     operator.until(demoted, store -> store.status().role() == Role.LEARNER);

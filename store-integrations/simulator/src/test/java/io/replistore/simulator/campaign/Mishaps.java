@@ -122,16 +122,11 @@ final class Mishaps {
     new DataFiles(simulation, victim).alterValue("/price");
     victim.restart();
     operator.perhapsCrashSoon(() -> victim);
-    operator.inTime(
-        () ->
-            operator.await(
-                List.of(victim),
-                store ->
-                    store
-                        .kv()
-                        .get("/price")
-                        .find()
-                        .filter(price -> price.valueUtf8().equals("1000"))));
+    operator.inTime(() ->
+        operator.await(
+            List.of(victim),
+            store ->
+                store.kv().get("/price").find().filter(price -> price.valueUtf8().equals("1000"))));
     cluster.awaitHealthy();
   }
 
@@ -235,17 +230,14 @@ final class Mishaps {
               }
             });
     // A restored table has no addresses at first. Its copy would never serve, but find no original.
-    operator.inTime(
-        () ->
-            operator.await(
-                List.of(original),
-                store ->
-                    Optional.of(store.cluster().membership().list())
-                        .filter(
-                            all ->
-                                all.stream()
-                                    .noneMatch(
-                                        member -> MemberAddresses.isNowhere(member.address())))));
+    operator.inTime(() ->
+        operator.await(
+            List.of(original),
+            store ->
+                Optional.of(store.cluster().membership().list())
+                    .filter(all ->
+                        all.stream()
+                            .noneMatch(member -> MemberAddresses.isNowhere(member.address())))));
     // A member flushes its table a second after the last change.
     simulation.sleep(Duration.ofSeconds(2));
     clone.kill();
@@ -278,12 +270,11 @@ final class Mishaps {
   private void startUntilRejected(SimulatedProcess clone, AtomicInteger rejections) {
     int before = rejections.get();
     clone.restart();
-    operator.inTime(
-        () -> {
-          while (rejections.get() == before) {
-            dice.sleepUpTo(200);
-          }
-        });
+    operator.inTime(() -> {
+      while (rejections.get() == before) {
+        dice.sleepUpTo(200);
+      }
+    });
     clone.kill();
   }
 

@@ -115,13 +115,12 @@ class MixedCampaignTest {
     simulation.note(budget.toString());
     Executor injector =
         change ->
-            history.inBurst(
-                () -> {
-                  budget.renew();
-                  reads.readEverywhere();
-                  dice.sleepUpTo(1);
-                  change.run();
-                });
+            history.inBurst(() -> {
+              budget.renew();
+              reads.readEverywhere();
+              dice.sleepUpTo(1);
+              change.run();
+            });
     operator = new ClusterOperator(simulation, deployment, injector);
     aimed = new AimedFaults(operator, injector);
     clientFaults = new ClientFaults(operator, injector);
@@ -246,11 +245,10 @@ class MixedCampaignTest {
   }
 
   private void disturb(Runnable incident) {
-    history.disturb(
-        () -> {
-          incident.run();
-          settle();
-        });
+    history.disturb(() -> {
+      incident.run();
+      settle();
+    });
   }
 
   private void incident() {
@@ -297,12 +295,11 @@ class MixedCampaignTest {
   }
 
   private void onEachInstance(Consumer<ReplicatedStore> request) {
-    operator.inTime(
-        () ->
-            deployment
-                .clients
-                .instances()
-                .forEach(instance -> operator.retry(List.of(instance), request)));
+    operator.inTime(() ->
+        deployment
+            .clients
+            .instances()
+            .forEach(instance -> operator.retry(List.of(instance), request)));
   }
 
   private void settle() {

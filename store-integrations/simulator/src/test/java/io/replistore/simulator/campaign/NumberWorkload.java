@@ -75,12 +75,11 @@ final class NumberWorkload extends RecipeWorkload {
 
   private void record(long before, Supplier<CounterValue> result) {
     Outcome outcome =
-        attempt(
-            () -> {
-              long count = result.get().value();
-              check(count > before, "the counter returned " + count + " after " + before);
-              check(counts.add(count), "the counter returned " + count + " twice");
-            });
+        attempt(() -> {
+          long count = result.get().value();
+          check(count > before, "the counter returned " + count + " after " + before);
+          check(counts.add(count), "the counter returned " + count + " twice");
+        });
     unknown -= outcome == Outcome.UNKNOWN ? 0 : 1;
     acknowledged += outcome == Outcome.APPLIED ? 1 : 0;
   }

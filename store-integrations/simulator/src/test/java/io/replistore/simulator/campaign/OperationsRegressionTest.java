@@ -243,16 +243,12 @@ class OperationsRegressionTest {
     BackupFolder folder =
         new BackupFolder(simulation.process("backups", process -> {}).disk().directory());
     SimulatedCluster cluster =
-        simulation.cluster(
-            o ->
-                o.application(
-                    store -> {
-                      var unused =
-                          store
-                              .maintenance()
-                              .scheduleBackups(folder, s -> s.every(Duration.ofMillis(20)));
-                      store.kv().put("k", "v");
-                    }));
+        simulation.cluster(o ->
+            o.application(store -> {
+              var unused =
+                  store.maintenance().scheduleBackups(folder, s -> s.every(Duration.ofMillis(20)));
+              store.kv().put("k", "v");
+            }));
     simulation.sleep(Duration.ofMillis(500));
 
     String name = cluster.leader().store().cluster().name();
@@ -283,21 +279,17 @@ class OperationsRegressionTest {
     SimulatedMember a = cluster.member("a");
     Map.of("b", "d", "c", "e").entrySet().stream()
         .sorted(Map.Entry.comparingByKey())
-        .forEach(
-            pair -> {
-              cluster.retire(cluster.member(pair.getKey()));
-              SimulatedMember added = cluster.join(pair.getValue(), config -> config);
-              simulation.sleep(Duration.ofSeconds(3));
-              a.store()
-                  .cluster()
-                  .membership()
-                  .replace(
-                      MemberId.of(pair.getKey()),
-                      MemberId.of(added.name()),
-                      added.address(),
-                      TIMEOUT);
-              cluster.awaitHealthy();
-            });
+        .forEach(pair -> {
+          cluster.retire(cluster.member(pair.getKey()));
+          SimulatedMember added = cluster.join(pair.getValue(), config -> config);
+          simulation.sleep(Duration.ofSeconds(3));
+          a.store()
+              .cluster()
+              .membership()
+              .replace(
+                  MemberId.of(pair.getKey()), MemberId.of(added.name()), added.address(), TIMEOUT);
+          cluster.awaitHealthy();
+        });
 
     assertRepairsItself(simulation, cluster, a);
   }
@@ -334,9 +326,8 @@ class OperationsRegressionTest {
   @Test
   void deletedDirectory_closedRightAfterAWriteFails_savesTheData(Simulation simulation) {
     SimulatedCluster cluster =
-        simulation.cluster(
-            o ->
-                o.size(1).config(c -> c.snapshotEntries(5).electionTimeout(Duration.ofSeconds(2))));
+        simulation.cluster(o ->
+            o.size(1).config(c -> c.snapshotEntries(5).electionTimeout(Duration.ofSeconds(2))));
     SimulatedMember member = cluster.leader();
     simulation.sleep(Duration.ofSeconds(3));
     new DataFiles(simulation, member).delete("");
@@ -444,11 +435,10 @@ class OperationsRegressionTest {
       simulation.sleep(Duration.ofMillis(100));
     }
     Thread operator =
-        new Thread(
-            () -> {
-              simulation.sleep(Duration.ofNanos(1_000));
-              cluster.retire(c);
-            });
+        new Thread(() -> {
+          simulation.sleep(Duration.ofNanos(1_000));
+          cluster.retire(c);
+        });
 
     operator.start();
     cluster.heal();

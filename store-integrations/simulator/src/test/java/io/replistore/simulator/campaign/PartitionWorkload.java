@@ -197,11 +197,10 @@ final class PartitionWorkload extends RecipeWorkload {
         "a partition has moved before its owner finished the hand-over");
     before = assignments;
     all.remove(extra);
-    member.call(
-        () -> {
-          extra.participation.close();
-          return null;
-        });
+    member.call(() -> {
+      extra.participation.close();
+      return null;
+    });
     check(
         !grown.containsAll(awaitBalance(all)) || isMinimal(assignments - before, share),
         "the leave of an owner of "
@@ -227,11 +226,10 @@ final class PartitionWorkload extends RecipeWorkload {
         "the others own all partitions", () -> all.stream().mapToInt(Worker::share).sum() == count);
     broken.isBroken = false;
     awaitBalance(Stream.concat(all.stream(), Stream.of(broken)).toList());
-    member.call(
-        () -> {
-          broken.participation.close();
-          return null;
-        });
+    member.call(() -> {
+      broken.participation.close();
+      return null;
+    });
   }
 
   /** In a member's value, a header of four bytes precedes the limit, which is 0xffff for none. */
@@ -247,18 +245,16 @@ final class PartitionWorkload extends RecipeWorkload {
         "the partitions are balanced",
         () -> {
           sessions.clear();
-          attempt(
-              () ->
-                  all.get(0)
-                      .store
-                      .kv()
-                      .range(members)
-                      .keyValues()
-                      .forEach(
-                          key -> {
-                            sessions.add(key.lease());
-                            hasSeenLimit |= hasLimit(key);
-                          }));
+          attempt(() ->
+              all.get(0)
+                  .store
+                  .kv()
+                  .range(members)
+                  .keyValues()
+                  .forEach(key -> {
+                    sessions.add(key.lease());
+                    hasSeenLimit |= hasLimit(key);
+                  }));
           IntSummaryStatistics shares = all.stream().mapToInt(Worker::share).summaryStatistics();
           return sessions.size() == all.size()
               && shares.getSum() == count

@@ -243,16 +243,15 @@ final class QueueWorkload extends RecipeWorkload {
   private void handleItem(ReplicatedStore store, Claim claim, Item item, AtomicBoolean mayAbandon) {
     defect.accept(store);
     boolean[] isLeftToWorker = {false};
-    attempt(
-        () -> {
-          if (!process(store, claim, item)) {
-            return;
-          }
-          isLeftToWorker[0] = !oneIn(3);
-          if (!isLeftToWorker[0]) {
-            finish(store, claim, item);
-          }
-        });
+    attempt(() -> {
+      if (!process(store, claim, item)) {
+        return;
+      }
+      isLeftToWorker[0] = !oneIn(3);
+      if (!isLeftToWorker[0]) {
+        finish(store, claim, item);
+      }
+    });
     if (isLeftToWorker[0]) {
       item.possibleCompletions++;
       if (claim.isHeld()) { // so nothing has released it before
@@ -294,11 +293,10 @@ final class QueueWorkload extends RecipeWorkload {
   private void checkDeadLetter(Claim claim) {
     claim
         .deadLetter()
-        .ifPresent(
-            letter ->
-                check(
-                    letter.deliveries() >= deliveriesMax,
-                    claim.utf8() + " became a dead letter early: " + letter));
+        .ifPresent(letter ->
+            check(
+                letter.deliveries() >= deliveriesMax,
+                claim.utf8() + " became a dead letter early: " + letter));
   }
 
   /** Returns whether the work has succeeded. */

@@ -61,16 +61,14 @@ final class RecipeTimers implements Ticker {
 
   private static String caller() {
     return StackWalker.getInstance()
-        .walk(
-            frames ->
-                frames
-                    .skip(2)
-                    .map(StackWalker.StackFrame::getClassName)
-                    .filter(
-                        name ->
-                            !name.startsWith(INTERNAL + "common.time.")
-                                && !name.startsWith(INTERNAL + "common.threads."))
-                    .findFirst()
-                    .orElse(""));
+        .walk(frames ->
+            frames
+                .skip(2)
+                .map(StackWalker.StackFrame::getClassName)
+                .filter(name ->
+                    !name.startsWith(INTERNAL + "common.time.")
+                        && !name.startsWith(INTERNAL + "common.threads."))
+                .findFirst()
+                .orElse(""));
   }
 }

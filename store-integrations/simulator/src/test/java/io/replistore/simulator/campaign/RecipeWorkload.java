@@ -200,12 +200,11 @@ abstract class RecipeWorkload {
     ReplicatedStore part = namespace.isEmpty() ? store : store.namespace(namespace);
     parts.put(store, part);
     opened.put(part, new ArrayList<>());
-    startThread(
-        () -> {
-          while (attempt(() -> start(part)) != Outcome.APPLIED) {
-            pause(1_000);
-          }
-        });
+    startThread(() -> {
+      while (attempt(() -> start(part)) != Outcome.APPLIED) {
+        pause(1_000);
+      }
+    });
   }
 
   /** Registers a recipe or a session of {@code part}, for {@link Leftovers}. */
@@ -225,11 +224,10 @@ abstract class RecipeWorkload {
   private void close(Predicate<AutoCloseable> isDue) {
     for (SimulatedProcess member : instances()) {
       for (AutoCloseable resource : ownOf(member, opened).stream().filter(isDue).toList()) {
-        member.call(
-            () -> {
-              resource.close();
-              return resource;
-            });
+        member.call(() -> {
+          resource.close();
+          return resource;
+        });
       }
     }
   }
@@ -258,25 +256,23 @@ abstract class RecipeWorkload {
    * final checks need its steps, so the budget does not apply to those.
    */
   final Thread repeat(int pauseMillisMax, Runnable step) {
-    return startThread(
-        () -> {
-          for (rest(pauseMillisMax); !isStopping; rest(pauseMillisMax)) {
-            if (areFaultsOver || trap != null || budget.allowsStep()) {
-              attempt(step);
-            }
-          }
-        });
+    return startThread(() -> {
+      for (rest(pauseMillisMax); !isStopping; rest(pauseMillisMax)) {
+        if (areFaultsOver || trap != null || budget.allowsStep()) {
+          attempt(step);
+        }
+      }
+    });
   }
 
   /** Starts a thread that runs {@code step} after each {@link #wake}, until {@link #stop}. */
   final Thread whenWoken(Runnable step) {
-    return startThread(
-        () -> {
-          while (!isStopping) {
-            LockSupport.parkNanos(TTL.toNanos());
-            attempt(step);
-          }
-        });
+    return startThread(() -> {
+      while (!isStopping) {
+        LockSupport.parkNanos(TTL.toNanos());
+        attempt(step);
+      }
+    });
   }
 
   /** The threads may be in other processes. */

@@ -203,10 +203,9 @@ class ResignationGainTest {
       boolean fillsMemory = situation.equals(new Situation(Slowness.HUNG_SYNCS, Place.LEADER));
       String value = "v".repeat(fillsMemory ? 64 << 10 : 8);
       SimulatedCluster cluster =
-          simulation.cluster(
-              o ->
-                  o.config(c -> fillsMemory ? c.memoryBytes(128 << 20) : c)
-                      .application(store -> new Thread(() -> put(store, value)).start()));
+          simulation.cluster(o ->
+              o.config(c -> fillsMemory ? c.memoryBytes(128 << 20) : c)
+                  .application(store -> new Thread(() -> put(store, value)).start()));
       List<SimulatedMember> members = new ArrayList<>(cluster.members());
       members.add(0, members.remove(members.indexOf(cluster.leader())));
       return members;

@@ -57,10 +57,9 @@ class RestartScansTest {
   private void openUnchecked(Duration interval) {
     simulation = Simulation.current();
     cluster =
-        simulation.cluster(
-            o ->
-                o.config(c -> c.corruptionCheckInterval(interval))
-                    .application(store -> StoreInternals.onScannedEntry(store, this::onEntry)));
+        simulation.cluster(o ->
+            o.config(c -> c.corruptionCheckInterval(interval))
+                .application(store -> StoreInternals.onScannedEntry(store, this::onEntry)));
     SimulatedMember leader = cluster.leader();
     for (int i = 0; i < KEYS; i++) {
       leader.store().kv().put("/" + i, "1000");
@@ -221,9 +220,8 @@ class RestartScansTest {
   }
 
   private static boolean hasFoundDamage(SimulatedMember member) {
-    return member.call(
-        () ->
-            member.store().monitoring().repairs() > 0
-                || member.store().status().alarms().contains(Alarm.CORRUPT));
+    return member.call(() ->
+        member.store().monitoring().repairs() > 0
+            || member.store().status().alarms().contains(Alarm.CORRUPT));
   }
 }

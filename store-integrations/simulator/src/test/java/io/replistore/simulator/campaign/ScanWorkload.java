@@ -57,11 +57,10 @@ final class ScanWorkload extends RecipeWorkload {
     List<KeyValue> found = new ArrayList<>();
     try (Stream<KeyValue> tokens =
         store.kv().stream(KeyRange.prefix(PREFIX), o -> oneIn(2) ? o.serializable() : o)) {
-      tokens.forEach(
-          token -> {
-            found.add(token);
-            pause(300);
-          });
+      tokens.forEach(token -> {
+        found.add(token);
+        pause(300);
+      });
     } catch (CompactedException betweenPages) {
       return;
     }

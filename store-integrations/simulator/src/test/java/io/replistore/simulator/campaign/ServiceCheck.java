@@ -49,15 +49,14 @@ final class ServiceCheck {
       Map<SimulatedProcess, Duration> served) {
     served.put(instance, simulation.elapsed());
     var unused =
-        operator.start(
-            () -> {
-              while (!isStopped) {
-                if (operator.attempt(instance, request)) {
-                  served.put(instance, simulation.elapsed());
-                }
-                operator.dice.sleepUpTo(1_000);
-              }
-            });
+        operator.start(() -> {
+          while (!isStopped) {
+            if (operator.attempt(instance, request)) {
+              served.put(instance, simulation.elapsed());
+            }
+            operator.dice.sleepUpTo(1_000);
+          }
+        });
   }
 
   /**

@@ -218,11 +218,9 @@ class SickMinorityTest {
   private void transferTo(SimulatedMember target) {
     simulation.note("operator: transfers the leadership to " + target);
     var unused =
-        operator.start(
-            () ->
-                operator.attempt(
-                    leader(),
-                    store -> store.cluster().transferLeadership(MemberId.of(target.name()))));
+        operator.start(() ->
+            operator.attempt(
+                leader(), store -> store.cluster().transferLeadership(MemberId.of(target.name()))));
   }
 
   private void restart(SimulatedMember member, boolean isGraceful) {

@@ -162,13 +162,12 @@ class SlowElectionTest {
     cluster = simulation.cluster(options);
     for (SimulatedMember member : cluster.members()) {
       Thread writer =
-          new Thread(
-              () -> {
-                while (member.isUp()) {
-                  put(member);
-                  dice.sleepUpTo(1_000);
-                }
-              });
+          new Thread(() -> {
+            while (member.isUp()) {
+              put(member);
+              dice.sleepUpTo(1_000);
+            }
+          });
       writer.start();
     }
   }

@@ -50,11 +50,10 @@ enum Slowness {
         yield member ->
             members.stream()
                 .filter(other -> other != member)
-                .forEach(
-                    other -> {
-                      simulation.network().drop(member, other, share);
-                      simulation.network().drop(other, member, share);
-                    });
+                .forEach(other -> {
+                  simulation.network().drop(member, other, share);
+                  simulation.network().drop(other, member, share);
+                });
       }
     };
   }

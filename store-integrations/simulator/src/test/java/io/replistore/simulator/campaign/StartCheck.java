@@ -79,15 +79,14 @@ final class StartCheck {
   }
 
   void onOpening(String member) {
-    lives.forEach(
-        (one, life) -> {
-          if (one.name().equals(member)) {
-            life.ledTerm = 0;
-            life.followedTerm = 0;
-            // Noted here, because this process may be killed before it has opened.
-            life.endedInPowerFailure |= Internals.hasLostPower(one);
-          }
-        });
+    lives.forEach((one, life) -> {
+      if (one.name().equals(member)) {
+        life.ledTerm = 0;
+        life.followedTerm = 0;
+        // Noted here, because this process may be killed before it has opened.
+        life.endedInPowerFailure |= Internals.hasLostPower(one);
+      }
+    });
     openings.put(
         member, new Opening(simulation.elapsed(), ledger.history(), ledger.newest(), calmTerm()));
   }
@@ -145,12 +144,11 @@ final class StartCheck {
     var unused =
         store
             .cluster()
-            .addListener(
-                (leader, term) -> {
-                  boolean leads = leader.equals(Optional.of(store.cluster().self()));
-                  life.ledTerm = leads ? term.value() : 0;
-                  life.followedTerm = leader.isPresent() && !leads ? term.value() : 0;
-                });
+            .addListener((leader, term) -> {
+              boolean leads = leader.equals(Optional.of(store.cluster().self()));
+              life.ledTerm = leads ? term.value() : 0;
+              life.followedTerm = leader.isPresent() && !leads ? term.value() : 0;
+            });
     new Thread(() -> recordProgress(store, life), "progress").start();
   }
 
@@ -204,11 +202,10 @@ final class StartCheck {
     LiveView view = store.watch().view(KeyRange.prefix(WriteLedger.PREFIX + "1"));
     var unused =
         view.ready()
-            .thenRun(
-                () ->
-                    require(
-                        !view.revision().isBefore(known),
-                        member + " opens a view before revision " + known));
+            .thenRun(() ->
+                require(
+                    !view.revision().isBefore(known),
+                    member + " opens a view before revision " + known));
     Topic<String> topic = store.coordination().topic("starts", Codec.utf8());
     var subscription =
         topic.subscribe(
@@ -236,11 +233,10 @@ final class StartCheck {
             requireNew(member, watched.first(), known);
             laterWrites.get().stream()
                 .filter(revision -> revision.isBefore(watched.last()))
-                .forEach(
-                    revision ->
-                        require(
-                            watched.contains(revision),
-                            "the first watch of " + member + " misses revision " + revision));
+                .forEach(revision ->
+                    require(
+                        watched.contains(revision),
+                        "the first watch of " + member + " misses revision " + revision));
           }
         };
     new Thread(end, "first watch").start();

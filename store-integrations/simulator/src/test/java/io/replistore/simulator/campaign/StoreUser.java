@@ -100,11 +100,10 @@ final class StoreUser {
             .async()
             .kv()
             .put(key, "")
-            .thenRun(
-                () -> {
-                  acknowledged.add(key);
-                  on(Caller.DEPENDENT_ACTION);
-                }));
+            .thenRun(() -> {
+              acknowledged.add(key);
+              on(Caller.DEPENDENT_ACTION);
+            }));
     if (random.nextInt(4) == 0) {
       var unused = store.kv().get(key);
     }
@@ -159,11 +158,10 @@ final class StoreUser {
     Session session = store.coordination().openSession();
     CompletableFuture<LossReason> lost = new CompletableFuture<>();
     var unused =
-        session.onLost(
-            reason -> {
-              check(lost.complete(reason), "onLost was called twice");
-              on(Caller.LOSS_LISTENER);
-            });
+        session.onLost(reason -> {
+          check(lost.complete(reason), "onLost was called twice");
+          on(Caller.LOSS_LISTENER);
+        });
     expect("Session.onLost", lost);
     start("lock", () -> session.lock("contended").lock(FOREVER));
     closeLater("Session.close", session::close);
@@ -296,13 +294,12 @@ final class StoreUser {
   private void expect(String what, CompletableFuture<?> future) {
     pending.add(what);
     var unused =
-        future.whenComplete(
-            (result, failure) -> {
-              pending.remove(what);
-              if (failure != null) {
-                requireTyped(what, failure);
-              }
-            });
+        future.whenComplete((result, failure) -> {
+          pending.remove(what);
+          if (failure != null) {
+            requireTyped(what, failure);
+          }
+        });
   }
 
   private void requireTyped(String what, Throwable failure) {

@@ -75,19 +75,18 @@ class ThreadsCampaignTest {
     Set<Long> written = new ConcurrentSkipListSet<>();
     List<Follower> followers = new ArrayList<>(List.of(new Follower()));
 
-    inThreads(
-        () -> {
-          int choice = random.nextInt(100);
-          if (choice == 0) {
-            followers.add(new Follower());
-          } else if (choice < 10) {
-            written.add(store.kv().put("/watched/k", "v").revision().value());
-          } else if (choice < 40) {
-            store.kv().put("/other", "v");
-          } else {
-            followers.get(random.nextInt(followers.size())).watcher.requestProgress();
-          }
-        });
+    inThreads(() -> {
+      int choice = random.nextInt(100);
+      if (choice == 0) {
+        followers.add(new Follower());
+      } else if (choice < 10) {
+        written.add(store.kv().put("/watched/k", "v").revision().value());
+      } else if (choice < 40) {
+        store.kv().put("/other", "v");
+      } else {
+        followers.get(random.nextInt(followers.size())).watcher.requestProgress();
+      }
+    });
 
     long newest = store.status().revision().value();
     for (Follower follower : followers) {
@@ -127,21 +126,20 @@ class ThreadsCampaignTest {
     List<LeaseId> leases = new ArrayList<>(List.of(grant()));
     Map<LeaseId, Request> ended = new HashMap<>();
 
-    inThreads(
-        () -> {
-          LeaseId lease = leases.get(leases.size() - 1);
-          Request witness = ended.get(lease);
-          Request request = Request.values()[random.nextInt(Request.values().length)];
-          if (witness != null && random.nextInt(4) == 0) {
-            leases.add(grant());
-          } else if (exists(lease, request)) {
-            if (witness != null) {
-              simulation.fail(request + " finds a lease after " + witness + " found it ended");
-            }
-          } else if (request != Request.KEEP_ALIVE) { // It fails as soon as the end is certain.
-            ended.putIfAbsent(lease, request);
-          }
-        });
+    inThreads(() -> {
+      LeaseId lease = leases.get(leases.size() - 1);
+      Request witness = ended.get(lease);
+      Request request = Request.values()[random.nextInt(Request.values().length)];
+      if (witness != null && random.nextInt(4) == 0) {
+        leases.add(grant());
+      } else if (exists(lease, request)) {
+        if (witness != null) {
+          simulation.fail(request + " finds a lease after " + witness + " found it ended");
+        }
+      } else if (request != Request.KEEP_ALIVE) { // It fails as soon as the end is certain.
+        ended.putIfAbsent(lease, request);
+      }
+    });
 
     assertThat(ended).isNotEmpty();
   }

@@ -70,13 +70,12 @@ final class TopicWorkload extends RecipeWorkload {
       for (Message<Long> message : batch.messages()) {
         commits.computeIfAbsent(message.revision(), r -> new ArrayList<>()).add(message.value());
       }
-      commits.forEach(
-          (revision, values) -> {
-            check(!revision.isBefore(next), "received " + revision + " when at " + next);
-            record(revision, values);
-            received.add(revision);
-            next = revision.next();
-          });
+      commits.forEach((revision, values) -> {
+        check(!revision.isBefore(next), "received " + revision + " when at " + next);
+        record(revision, values);
+        received.add(revision);
+        next = revision.next();
+      });
       next = batch.resumeFrom();
     }
 

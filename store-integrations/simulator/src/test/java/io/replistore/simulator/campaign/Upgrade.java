@@ -49,11 +49,10 @@ final class Upgrade {
   void finalizeLater() {
     if (isPending && operator.dice.oneIn(2)) {
       var unused =
-          operator.start(
-              () -> {
-                operator.dice.sleepUpTo(WINDOW_MILLIS_MAX);
-                finalizeNow();
-              });
+          operator.start(() -> {
+            operator.dice.sleepUpTo(WINDOW_MILLIS_MAX);
+            finalizeNow();
+          });
     } else if (isPending && operator.dice.oneIn(2)) {
       operator.deployment.finalizeUpgradeAfter(Duration.ofSeconds(2));
     }

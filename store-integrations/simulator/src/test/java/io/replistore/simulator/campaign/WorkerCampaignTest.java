@@ -435,11 +435,10 @@ class WorkerCampaignTest {
   private void checkWaits() {
     boolean areThreadsIdle =
         instances.stream()
-            .allMatch(
-                one ->
-                    one.running.size() < one.concurrency
-                        && one.stuck == 0
-                        && (isDeclared ? !one.hasSeenOutage : !one.hasFailedSlowly));
+            .allMatch(one ->
+                one.running.size() < one.concurrency
+                    && one.stuck == 0
+                    && (isDeclared ? !one.hasSeenOutage : !one.hasFailedSlowly));
     for (Item item : items.values()) {
       boolean isCovered =
           item.calls == 0 || (isDeclared && item.calls < limit && item.kind.canSucceed());

@@ -132,13 +132,12 @@ final class WorkerIncidents {
   }
 
   private LeaderWorker campaign(SimulatedMember member, int worker) {
-    return member.call(
-        () ->
-            member
-                .store()
-                .coordination()
-                .election("handed-over")
-                .worker(leadership -> lead(worker, leadership)));
+    return member.call(() ->
+        member
+            .store()
+            .coordination()
+            .election("handed-over")
+            .worker(leadership -> lead(worker, leadership)));
   }
 
   private void lead(int worker, Leadership leadership) throws Exception {

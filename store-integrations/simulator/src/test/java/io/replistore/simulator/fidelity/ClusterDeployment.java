@@ -38,14 +38,12 @@ final class ClusterDeployment implements Deployment {
     this.simulation = simulation;
     network = simulation.network();
     cluster =
-        simulation.cluster(
-            o ->
-                o.size(voterCount)
-                    .config(
-                        c ->
-                            c.sessionTtl(Script.TTL)
-                                .requestTimeout(Script.REQUEST_TIMEOUT)
-                                .snapshotLogBytes(SNAPSHOT_LOG_BYTES)));
+        simulation.cluster(o ->
+            o.size(voterCount)
+                .config(c ->
+                    c.sessionTtl(Script.TTL)
+                        .requestTimeout(Script.REQUEST_TIMEOUT)
+                        .snapshotLogBytes(SNAPSHOT_LOG_BYTES)));
     voters = cluster.members();
     for (String instance : Script.INSTANCES) {
       String address = cluster.join(instance, c -> c.neverVotes()).address();

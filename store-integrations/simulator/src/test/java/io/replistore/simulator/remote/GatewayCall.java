@@ -89,11 +89,10 @@ final class GatewayCall<Q, A> extends ServerCall<Q, A> {
   }
 
   void cancel() {
-    end(
-        () -> {
-          isCancelled = true;
-          listener.onCancel();
-        });
+    end(() -> {
+      isCancelled = true;
+      listener.onCancel();
+    });
   }
 
   private void end(Runnable lastCallback) {

@@ -48,9 +48,8 @@ public final class SimulatedGateway implements AutoCloseable {
     core = new GatewayCore(store, GatewayConfig.builder().build(), List::of);
     // A range is streamed below gRPC, with HTTP/2 frames.
     core
-        .grpcServices(
-            (call, caller) ->
-                range -> call.close(EtcdStatus.TOO_MANY_REQUESTS.status(), new Metadata()))
+        .grpcServices((call, caller) ->
+            range -> call.close(EtcdStatus.TOO_MANY_REQUESTS.status(), new Metadata()))
         .stream()
         .flatMap(service -> service.getMethods().stream())
         .forEach(method -> methods.put(method.getMethodDescriptor().getFullMethodName(), method));

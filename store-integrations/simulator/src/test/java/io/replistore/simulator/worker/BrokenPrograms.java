@@ -69,14 +69,12 @@ final class BrokenPrograms {
   @Simulated
   void crashLoop(Simulation simulation) {
     SimulatedCluster cluster =
-        simulation.cluster(
-            o ->
-                o.size(1)
-                    .application(
-                        store -> {
-                          simulation.sleep(WHILE);
-                          store.kv().put("", "v");
-                        }));
+        simulation.cluster(o ->
+            o.size(1)
+                .application(store -> {
+                  simulation.sleep(WHILE);
+                  store.kv().put("", "v");
+                }));
     simulation.sleep(WHILE.multipliedBy(2));
     cluster.awaitHealthy();
   }

@@ -85,13 +85,11 @@ final class ClassicBugs {
 
   private void cache(Simulation simulation, boolean continuesListing) {
     SimulatedCluster cluster =
-        simulation.cluster(
-            o ->
-                o.application(
-                    store -> {
-                      follow(store, continuesListing);
-                      addItems(store);
-                    }));
+        simulation.cluster(o ->
+            o.application(store -> {
+              follow(store, continuesListing);
+              addItems(store);
+            }));
     cluster.injectFaults(FAULTS);
     isStopping = true;
     simulation.sleep(Duration.ofSeconds(15));

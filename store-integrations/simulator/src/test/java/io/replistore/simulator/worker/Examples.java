@@ -48,21 +48,19 @@ final class Examples {
   @Simulated
   void clusterWithFaults(Simulation simulation) {
     SimulatedCluster cluster =
-        simulation.cluster(
-            o ->
-                o.config(config -> config.snapshotEntries(10))
-                    .application(
-                        store -> {
-                          while (true) {
-                            try (HeldLock held =
-                                store.coordination().lock("job").lock(Duration.ofSeconds(2))) {
-                              store.kv().put("/k", UUID.randomUUID() + " " + held.token());
-                            } catch (StoreException e) {
-                              simulation.note(e.getClass().getSimpleName());
-                            }
-                            Thread.sleep(500);
-                          }
-                        }));
+        simulation.cluster(o ->
+            o.config(config -> config.snapshotEntries(10))
+                .application(store -> {
+                  while (true) {
+                    try (HeldLock held =
+                        store.coordination().lock("job").lock(Duration.ofSeconds(2))) {
+                      store.kv().put("/k", UUID.randomUUID() + " " + held.token());
+                    } catch (StoreException e) {
+                      simulation.note(e.getClass().getSimpleName());
+                    }
+                    Thread.sleep(500);
+                  }
+                }));
     cluster.injectFaults(Duration.ofSeconds(15));
     simulation.note("value " + cluster.leader().store().kv().get("/k").utf8());
   }

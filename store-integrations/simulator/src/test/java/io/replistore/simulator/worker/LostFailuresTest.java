@@ -115,15 +115,13 @@ class LostFailuresTest {
   @Simulated(seeds = 1)
   void periodicJob_failsOnItsClosedStore_passes(Simulation simulation) {
     CompletableFuture<Future<?>> job = new CompletableFuture<>();
-    simulation.cluster(
-        o ->
-            o.size(1)
-                .application(
-                    store -> {
-                      simulation.sleep(WHILE);
-                      job.complete(everySecond(() -> store.kv().put("/k", "v")));
-                      store.close();
-                    }));
+    simulation.cluster(o ->
+        o.size(1)
+            .application(store -> {
+              simulation.sleep(WHILE);
+              job.complete(everySecond(() -> store.kv().put("/k", "v")));
+              store.close();
+            }));
     await().until(job.join()::isDone);
   }
 
@@ -131,16 +129,14 @@ class LostFailuresTest {
   void awaitHealthy_processHasExitedOnce_passes(Simulation simulation) {
     AtomicInteger starts = new AtomicInteger();
     SimulatedCluster cluster =
-        simulation.cluster(
-            o ->
-                o.size(1)
-                    .application(
-                        store -> {
-                          simulation.sleep(WHILE);
-                          if (starts.incrementAndGet() == 1) {
-                            throw StoreException.unexpected("a fault", null);
-                          }
-                        }));
+        simulation.cluster(o ->
+            o.size(1)
+                .application(store -> {
+                  simulation.sleep(WHILE);
+                  if (starts.incrementAndGet() == 1) {
+                    throw StoreException.unexpected("a fault", null);
+                  }
+                }));
     await().until(() -> !cluster.member("a").isUp());
 
     cluster.awaitHealthy();

@@ -138,11 +138,10 @@ class InterruptedBeansTest {
     LeaderWorker leader(Coordination shared, Calls calls) {
       return shared
           .election("w")
-          .worker(
-              leadership -> {
-                calls.all.add("elected");
-                new CountDownLatch(1).await();
-              });
+          .worker(leadership -> {
+            calls.all.add("elected");
+            new CountDownLatch(1).await();
+          });
     }
   }
 

@@ -97,11 +97,10 @@ class JobCampaignTest {
     await()
         .atMost(RECOVERY)
         .pollInterval(Duration.ofSeconds(1))
-        .untilAsserted(
-            () -> {
-              ledger.checkResumed(healed);
-              ledger.checkYearlyTickCommitted(plan.yearlyTick(), store);
-            });
+        .untilAsserted(() -> {
+          ledger.checkResumed(healed);
+          ledger.checkYearlyTickCommitted(plan.yearlyTick(), store);
+        });
     ledger.checkNoSuccessWasRepeated(RecordedSuccesses.read(store));
   }
 

@@ -31,10 +31,8 @@ class JobDowntimeTest extends ScheduledJobsFixture {
   void fullStore_runsAndRecordsEachTickOnce() {
     var first = start("a", Leading.class, MINUTELY, "catch-up=1h");
     var second = start("b", Leading.class, MINUTELY, "catch-up=1h");
-    assertThatThrownBy(
-            () ->
-                IntStream.range(0, 1_000)
-                    .forEach(i -> store.kv().put("fill" + i, "x".repeat(1_000))))
+    assertThatThrownBy(() ->
+            IntStream.range(0, 1_000).forEach(i -> store.kv().put("fill" + i, "x".repeat(1_000))))
         .isInstanceOf(NoSpaceException.class);
     fillCompletely();
     sleep(60);
@@ -128,10 +126,8 @@ class JobDowntimeTest extends ScheduledJobsFixture {
   }
 
   private void fillCompletely() {
-    assertThatThrownBy(
-            () ->
-                IntStream.range(0, 1_000)
-                    .forEach(i -> store.kv().put("fill" + UUID.randomUUID(), "")))
+    assertThatThrownBy(() ->
+            IntStream.range(0, 1_000).forEach(i -> store.kv().put("fill" + UUID.randomUUID(), "")))
         .isInstanceOf(NoSpaceException.class);
   }
 

@@ -47,12 +47,11 @@ class LaunchTest {
     ClusterOptions.Launcher launcher =
         arguments ->
             builder(slowMailer)
-                .listeners(
-                    event -> {
-                      if (event instanceof ContextClosedEvent) {
-                        events.add("context closes");
-                      }
-                    })
+                .listeners(event -> {
+                  if (event instanceof ContextClosedEvent) {
+                    events.add("context closes");
+                  }
+                })
                 .run(arguments);
     SimulatedMember member = simulation.cluster(o -> o.size(1).launch(launcher)).member("a");
     store[0] = member.store();

@@ -98,11 +98,10 @@ class OperatedJobsTest extends ScheduledJobsFixture {
 
   @Test
   void rerun_jobIsAlwaysDue_getsItsTurn() {
-    failIf(
-        call -> {
-          sleep(1);
-          return calls.size() == 1;
-        });
+    failIf(call -> {
+      sleep(1);
+      return calls.size() == 1;
+    });
     start("a", Leading.class, "delay=1ns");
     sleep(15);
 

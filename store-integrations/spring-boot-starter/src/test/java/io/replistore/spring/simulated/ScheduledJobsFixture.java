@@ -163,14 +163,13 @@ abstract class ScheduledJobsFixture {
 
   static List<Integer> ranFailedSkippedMissed(ApplicationContext context) {
     return Stream.of("ran", "failed", "skipped", "missed")
-        .map(
-            outcome ->
-                (int)
-                    meters(context)
-                        .get("replistore.job.runs")
-                        .tag("outcome", outcome)
-                        .functionCounter()
-                        .count())
+        .map(outcome ->
+            (int)
+                meters(context)
+                    .get("replistore.job.runs")
+                    .tag("outcome", outcome)
+                    .functionCounter()
+                    .count())
         .toList();
   }
 

@@ -213,12 +213,11 @@ class ScheduledJobsTest extends ScheduledJobsFixture {
         failIf(call -> true);
         context
             .getBean(ThreadPoolTaskScheduler.class)
-            .setErrorHandler(
-                failure -> {
-                  if (calls.size() == 3) {
-                    throw new IllegalStateException("giving up", failure);
-                  }
-                });
+            .setErrorHandler(failure -> {
+              if (calls.size() == 3) {
+                throw new IllegalStateException("giving up", failure);
+              }
+            });
 
         sleep(60);
 

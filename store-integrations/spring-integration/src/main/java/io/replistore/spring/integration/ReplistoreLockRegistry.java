@@ -77,16 +77,12 @@ public final class ReplistoreLockRegistry implements LockRegistry {
    */
   private static boolean isForLeaderInitiator() {
     return StackWalker.getInstance()
-        .walk(
-            frames ->
-                frames
-                    .limit(CALLERS_MAX)
-                    .anyMatch(
-                        frame ->
-                            frame
-                                    .getClassName()
-                                    .startsWith(LockRegistryLeaderInitiator.class.getName())
-                                && frame.getMethodName().equals("<init>")));
+        .walk(frames ->
+            frames
+                .limit(CALLERS_MAX)
+                .anyMatch(frame ->
+                    frame.getClassName().startsWith(LockRegistryLeaderInitiator.class.getName())
+                        && frame.getMethodName().equals("<init>")));
   }
 
   // LockRegistry has a type parameter only since Spring Integration 7. With a type argument,

@@ -191,11 +191,10 @@ class LeaderHandoverTest {
       var other = shared.coordination().openSession().lock("billing");
 
       await()
-          .until(
-              () -> {
-                shared.kv().delete(KeyRange.prefix("/coordination/lock/billing/"));
-                return other.tryLock().isPresent();
-              });
+          .until(() -> {
+            shared.kv().delete(KeyRange.prefix("/coordination/lock/billing/"));
+            return other.tryLock().isPresent();
+          });
       await().until(() -> !a.getContext().isLeader());
 
       shared.kv().delete(KeyRange.prefix("/coordination/lock/billing/"));

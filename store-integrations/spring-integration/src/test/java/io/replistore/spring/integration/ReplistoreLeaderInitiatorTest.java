@@ -60,11 +60,10 @@ class ReplistoreLeaderInitiatorTest {
       await().until(context::isLeader);
       ReplistoreLeaderInitiator b = start(store.coordination().openSession(), "b", event -> {});
       await()
-          .until(
-              () -> {
-                context.yield(); // until b has joined, a is elected again
-                return b.getContext().isLeader();
-              });
+          .until(() -> {
+            context.yield(); // until b has joined, a is elected again
+            return b.getContext().isLeader();
+          });
       assertThat(context.isLeader()).isFalse();
 
       b.stop();

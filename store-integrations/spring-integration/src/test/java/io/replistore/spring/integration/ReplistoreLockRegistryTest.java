@@ -105,10 +105,9 @@ class ReplistoreLockRegistryTest {
   void lockInterruptibly_interrupted_leavesTheQueue() {
     here.obtain("a").lock();
     Thread waiting =
-        new Thread(
-            () ->
-                assertThatThrownBy(there.obtain("a")::lockInterruptibly)
-                    .isInstanceOf(InterruptedException.class));
+        new Thread(() ->
+            assertThatThrownBy(there.obtain("a")::lockInterruptibly)
+                .isInstanceOf(InterruptedException.class));
     waiting.start();
     await().until(() -> store.kv().range(KeyRange.prefix("/coordination/lock/a/")).count() == 2);
     waiting.interrupt();
@@ -125,22 +124,20 @@ class ReplistoreLockRegistryTest {
             "c", lock -> assertThat(lock.tryLock(1, TimeUnit.HOURS)).isTrue());
     calls.keySet().forEach(name -> there.obtain(name).lock());
     Map<String, CompletableFuture<Void>> waiting = new HashMap<>();
-    calls.forEach(
-        (name, call) ->
-            waiting.put(
-                name, CompletableFuture.runAsync(() -> call.accept(here.obtain(name)), THREADS)));
+    calls.forEach((name, call) ->
+        waiting.put(
+            name, CompletableFuture.runAsync(() -> call.accept(here.obtain(name)), THREADS)));
     calls.keySet().forEach(name -> await().until(() -> queue(name).size() == 2));
     LeaseId lost = queue("a").get(1).lease();
 
     store.leases().revoke(lost);
 
-    waiting.forEach(
-        (name, call) -> {
-          await().until(() -> call.isDone() || queue(name).size() == 2);
-          assertThat(call).isNotDone();
-          there.obtain(name).unlock();
-          call.join();
-        });
+    waiting.forEach((name, call) -> {
+      await().until(() -> call.isDone() || queue(name).size() == 2);
+      assertThat(call).isNotDone();
+      there.obtain(name).unlock();
+      call.join();
+    });
   }
 
   private List<KeyValue> queue(String name) {

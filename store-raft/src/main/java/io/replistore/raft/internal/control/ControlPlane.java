@@ -246,12 +246,11 @@ public final class ControlPlane implements ControlLoop.Round {
     if (!context.members().isVoter()
         && context.lifecycle().isActive()
         && !health.state().isReady()) {
-      collector.checkSuperseded(
-          removal -> {
-            if (!onObsolete.test(removal)) {
-              state.fail(removal);
-            }
-          });
+      collector.checkSuperseded(removal -> {
+        if (!onObsolete.test(removal)) {
+          state.fail(removal);
+        }
+      });
     }
   }
 

@@ -167,11 +167,10 @@ final class HealthService {
     MemberId leading = context.leadership().view().leader();
     long committed = node.committedIndex();
     return context.members().others().stream()
-        .mapToLong(
-            id -> {
-              long applied = peers.get(id).report().map(MemberReport::appliedIndex).orElse(0L);
-              return id.equals(leading) ? applied : Math.min(applied, committed);
-            })
+        .mapToLong(id -> {
+          long applied = peers.get(id).report().map(MemberReport::appliedIndex).orElse(0L);
+          return id.equals(leading) ? applied : Math.min(applied, committed);
+        })
         .max()
         .orElse(0);
   }

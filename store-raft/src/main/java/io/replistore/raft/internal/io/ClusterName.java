@@ -23,11 +23,10 @@ public final class ClusterName {
   /** See {@code RaftStore.findClusterName}. */
   public static Optional<String> find(RaftStoreConfig config) {
     return DirectoryDisk.clusterOf(config.dataDirectory())
-        .or(
-            () -> {
-              List<String> others = others(config);
-              return others.isEmpty() ? Optional.empty() : query(config, others);
-            });
+        .or(() -> {
+          List<String> others = others(config);
+          return others.isEmpty() ? Optional.empty() : query(config, others);
+        });
   }
 
   /**

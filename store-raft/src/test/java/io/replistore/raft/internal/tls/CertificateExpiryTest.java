@@ -75,10 +75,9 @@ class CertificateExpiryTest {
     assertThat(monitor.alarms()).containsExactly(Alarm.CERTIFICATE_EXPIRED);
 
     current.set(
-        TlsConfig.contexts(
-            () -> {
-              throw new IllegalStateException("the vault is sealed");
-            }));
+        TlsConfig.contexts(() -> {
+          throw new IllegalStateException("the vault is sealed");
+        }));
     timers.advance(CHECK_INTERVAL);
     assertThat(monitor.alarms()).containsExactly(Alarm.CERTIFICATE_EXPIRED);
 

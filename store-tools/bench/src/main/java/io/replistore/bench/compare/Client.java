@@ -89,11 +89,10 @@ interface Client extends AutoCloseable {
   static List<List<String>> agedNames(long count) {
     int batch = 100;
     return LongStream.iterate(0, from -> from < count, from -> from + batch)
-        .mapToObj(
-            from ->
-                LongStream.range(from, Math.min(count, from + batch))
-                    .mapToObj("%032x"::formatted)
-                    .toList())
+        .mapToObj(from ->
+            LongStream.range(from, Math.min(count, from + batch))
+                .mapToObj("%032x"::formatted)
+                .toList())
         .toList();
   }
 

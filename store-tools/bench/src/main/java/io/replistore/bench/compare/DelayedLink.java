@@ -101,14 +101,13 @@ final class DelayedLink implements AutoCloseable {
   private void later(Write write) {
     long due = System.nanoTime() + holdNanos;
     Future<?> unused =
-        writer.submit(
-            () -> {
-              while (System.nanoTime() < due) {
-                LockSupport.parkNanos(due - System.nanoTime());
-              }
-              write.run();
-              return true;
-            });
+        writer.submit(() -> {
+          while (System.nanoTime() < due) {
+            LockSupport.parkNanos(due - System.nanoTime());
+          }
+          write.run();
+          return true;
+        });
   }
 
   @Override

@@ -161,9 +161,8 @@ record DeploymentTable(
       text.append(" |\n|---|").append("--:|".repeat(columns.size())).append('\n');
       for (Row row : rows) {
         text.append("| ").append(row.title());
-        columns.forEach(
-            kind ->
-                text.append(" | ").append(of(row, kind).isEmpty() ? "" : cell.apply(row, kind)));
+        columns.forEach(kind ->
+            text.append(" | ").append(of(row, kind).isEmpty() ? "" : cell.apply(row, kind)));
         text.append(" |\n");
       }
       return text.toString();

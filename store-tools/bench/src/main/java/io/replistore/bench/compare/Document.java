@@ -94,9 +94,8 @@ final class Document {
 
   private static String beside(String header, Map<String, Double> left, Map<String, Double> right) {
     StringBuilder table = new StringBuilder("| " + header + " |\n|---|--:|--:|\n");
-    left.forEach(
-        (row, ratio) ->
-            table.append("| %s | %s | %s |\n".formatted(row, shown(ratio), shown(right.get(row)))));
+    left.forEach((row, ratio) ->
+        table.append("| %s | %s | %s |\n".formatted(row, shown(ratio), shown(right.get(row)))));
     return table.toString();
   }
 
@@ -115,14 +114,13 @@ final class Document {
     Map<String, Double> ratios = new LinkedHashMap<>();
     Medians.of(all, Figure.RATE)
         .rows()
-        .forEach(
-            (row, cells) -> {
-              Double ours = cells.get(target.title());
-              Double theirs = cells.get(other.title());
-              if (ours != null && theirs != null) {
-                ratios.put(row, ours / theirs);
-              }
-            });
+        .forEach((row, cells) -> {
+          Double ours = cells.get(target.title());
+          Double theirs = cells.get(other.title());
+          if (ours != null && theirs != null) {
+            ratios.put(row, ours / theirs);
+          }
+        });
     return ratios;
   }
 }

@@ -165,13 +165,12 @@ final class EtcdClient implements Client {
   public void watch(byte[] key, Runnable listener) throws Exception {
     CompletableFuture<Boolean> created = new CompletableFuture<>();
     Watch.Listener each =
-        Watch.listener(
-            response -> {
-              if (response.isCreatedNotify()) {
-                created.complete(true);
-              }
-              response.getEvents().forEach(event -> listener.run());
-            });
+        Watch.listener(response -> {
+          if (response.isCreatedNotify()) {
+            created.complete(true);
+          }
+          response.getEvents().forEach(event -> listener.run());
+        });
     WatchOption notified = WatchOption.builder().withCreateNotify(true).build();
     client.getWatchClient().watch(bytes(key), notified, each);
     // Until then, the watcher would miss events.

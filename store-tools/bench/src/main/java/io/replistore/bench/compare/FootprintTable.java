@@ -200,12 +200,11 @@ final class FootprintTable implements AutoCloseable {
             .append(" |\n|---|")
             .append("--:|".repeat(columns.size()))
             .append('\n');
-    rows.forEach(
-        (title, cell) ->
-            table.append(
-                columns.values().stream()
-                    .map(cell)
-                    .collect(Collectors.joining(" | ", "| " + title + " | ", " |\n"))));
+    rows.forEach((title, cell) ->
+        table.append(
+            columns.values().stream()
+                .map(cell)
+                .collect(Collectors.joining(" | ", "| " + title + " | ", " |\n"))));
     return table.toString();
   }
 

@@ -69,11 +69,10 @@ final class OpenLoop {
         .runUntil(
             new CompletableFuture<>().completeOnTimeout(0, order.warmUpMillis(), MILLISECONDS));
     FutureTask<Boolean> end =
-        new FutureTask<>(
-            () -> {
-              events.run(order.millis());
-              return true;
-            });
+        new FutureTask<>(() -> {
+          events.run(order.millis());
+          return true;
+        });
     new Thread(end, "maintenance").start();
     return new OpenLoop(operation, order.perSecond()).runUntil(end);
   }
@@ -124,13 +123,12 @@ final class OpenLoop {
     CompletableFuture<?> unused =
         operation
             .begin()
-            .whenComplete(
-                (response, error) -> {
-                  nanos.recordValue(System.nanoTime() - due);
-                  if (error != null) {
-                    errors.increment();
-                  }
-                  inFlight.release();
-                });
+            .whenComplete((response, error) -> {
+              nanos.recordValue(System.nanoTime() - due);
+              if (error != null) {
+                errors.increment();
+              }
+              inFlight.release();
+            });
   }
 }

@@ -25,14 +25,13 @@ final class Report {
     text.append("|---|").append("--:|".repeat(medians.columns().size())).append('\n');
     medians
         .rows()
-        .forEach(
-            (name, cells) -> {
-              text.append("| ").append(name);
-              for (String column : medians.columns()) {
-                text.append(" | ").append(cell(cells, column, metric.format()));
-              }
-              text.append(" |\n");
-            });
+        .forEach((name, cells) -> {
+          text.append("| ").append(name);
+          for (String column : medians.columns()) {
+            text.append(" | ").append(cell(cells, column, metric.format()));
+          }
+          text.append(" |\n");
+        });
     return text.toString();
   }
 

@@ -157,11 +157,10 @@ final class TtlKeysTable {
   private String markdown() {
     StringBuilder text =
         new StringBuilder("| median (min to max) | without a TTL | with a TTL |\n|---|--:|--:|\n");
-    rows.forEach(
-        (row, samples) ->
-            text.append(
-                "| %s | %s | %s |\n"
-                    .formatted(row, cell(samples.get(plain)), cell(samples.get(expiring)))));
+    rows.forEach((row, samples) ->
+        text.append(
+            "| %s | %s | %s |\n"
+                .formatted(row, cell(samples.get(plain)), cell(samples.get(expiring)))));
     return text.toString();
   }
 

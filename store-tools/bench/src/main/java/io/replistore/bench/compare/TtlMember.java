@@ -122,11 +122,10 @@ final class TtlMember {
         yield 0;
       }
       case FINALIZE ->
-          retried(
-              () -> {
-                store.cluster().finalizeUpgrade();
-                return 0;
-              });
+          retried(() -> {
+            store.cluster().finalizeUpgrade();
+            return 0;
+          });
     };
   }
 
@@ -197,11 +196,10 @@ final class TtlMember {
     long due = millis() + ttlMillis;
     store.kv().put(key, "", o -> o.ttl(Duration.ofMillis(ttlMillis)));
     lateness =
-        deletedAt.thenApplyAsync(
-            at -> {
-              watcher.close();
-              return at - due;
-            });
+        deletedAt.thenApplyAsync(at -> {
+          watcher.close();
+          return at - due;
+        });
     return 0;
   }
 }

@@ -100,15 +100,14 @@ final class ZooKeeperClient implements Client {
   private static CompletableFuture<?> inBackground(Request request) {
     CompletableFuture<Boolean> done = new CompletableFuture<>();
     try {
-      request.begin(
-          (client, event) -> {
-            if (event.getResultCode() == KeeperException.Code.OK.intValue()) {
-              done.complete(true);
-            } else {
-              done.completeExceptionally(
-                  KeeperException.create(KeeperException.Code.get(event.getResultCode())));
-            }
-          });
+      request.begin((client, event) -> {
+        if (event.getResultCode() == KeeperException.Code.OK.intValue()) {
+          done.complete(true);
+        } else {
+          done.completeExceptionally(
+              KeeperException.create(KeeperException.Code.get(event.getResultCode())));
+        }
+      });
     } catch (Exception e) {
       done.completeExceptionally(e);
     }
@@ -155,10 +154,8 @@ final class ZooKeeperClient implements Client {
   @Override
   public CompletableFuture<?> getAsync(byte[] key) {
     return inBackground(response -> client.sync().inBackground(response).forPath(parent(key)))
-        .thenCompose(
-            synced ->
-                inBackground(
-                    response -> client.getData().inBackground(response).forPath(path(key))));
+        .thenCompose(synced ->
+            inBackground(response -> client.getData().inBackground(response).forPath(path(key))));
   }
 
   @Override
@@ -253,13 +250,12 @@ final class ZooKeeperClient implements Client {
     Backlog backlog = new Backlog(consumers);
     for (int i = 0; i < consumers; i++) {
       Future<?> unused =
-          consumerThreads.submit(
-              () -> {
-                while (true) {
-                  queue.take();
-                  backlog.onProcessed();
-                }
-              });
+          consumerThreads.submit(() -> {
+            while (true) {
+              queue.take();
+              backlog.onProcessed();
+            }
+          });
     }
     return backlog;
   }

@@ -89,13 +89,12 @@ public final class AgedStoreReport {
   private static void takeTurns(List<Subject> subjects) {
     AtomicBoolean isOver = new AtomicBoolean();
     CompletableFuture<Void> writer =
-        CompletableFuture.runAsync(
-            () -> {
-              while (!isOver.get()) {
-                subjects.forEach(subject -> PREFIXES.forEach(prefix -> subject.churn(prefix, 1)));
-                LockSupport.parkNanos(1_000_000);
-              }
-            });
+        CompletableFuture.runAsync(() -> {
+          while (!isOver.get()) {
+            subjects.forEach(subject -> PREFIXES.forEach(prefix -> subject.churn(prefix, 1)));
+            LockSupport.parkNanos(1_000_000);
+          }
+        });
     try {
       for (int turn = 0; turn < TURNS; turn++) {
         subjects.forEach(Subject::turn);
@@ -180,10 +179,8 @@ public final class AgedStoreReport {
 
     private List<String> put(String prefix, int count) {
       List<String> keys =
-          Stream.generate(
-                  () ->
-                      prefix
-                          + (prefix.equals(RANDOM) ? UUID.randomUUID() : NAMES.incrementAndGet()))
+          Stream.generate(() ->
+                  prefix + (prefix.equals(RANDOM) ? UUID.randomUUID() : NAMES.incrementAndGet()))
               .limit(count)
               .toList();
       store.txn().then(keys.stream().map(key -> Op.put(key, VALUE)).toArray(Op[]::new)).commit();

@@ -93,12 +93,10 @@ public final class Ctl {
       case "member", "alarm", "move-leader", "snapshot", "compact", "finalize-upgrade" ->
           onFirstReachable(endpoint -> new MemberCommands(arguments, out).run(command, endpoint));
       default ->
-          onFirstReachable(
-              endpoint -> {
-                admin.connect(
-                    new AdminClient(endpoint), new Output(out, err, arguments.isOn("json")));
-                syntax.runAdminCommand();
-              });
+          onFirstReachable(endpoint -> {
+            admin.connect(new AdminClient(endpoint), new Output(out, err, arguments.isOn("json")));
+            syntax.runAdminCommand();
+          });
     }
     return 0;
   }

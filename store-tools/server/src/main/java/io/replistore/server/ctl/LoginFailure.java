@@ -53,16 +53,14 @@ final class LoginFailure {
     // A member that has just lost its leader lets the first probe wait for a read.
     return reason(http, endpoint, "/readyz/linearizable_read", READYZ)
         .or(() -> reason(http, endpoint, HEALTH_WITHOUT_ALARMS, HEALTH))
-        .map(
-            reason ->
-                "%s cannot serve: %s. %s".formatted(endpoint.address(), reason, nextStep(reason)))
+        .map(reason ->
+            "%s cannot serve: %s. %s".formatted(endpoint.address(), reason, nextStep(reason)))
         .or(() -> timeout(endpoint, status))
-        .map(
-            cause ->
-                Status.UNAVAILABLE
-                    .withDescription("cannot log in, because " + cause)
-                    .withCause(new NotReadyException())
-                    .asRuntimeException())
+        .map(cause ->
+            Status.UNAVAILABLE
+                .withDescription("cannot log in, because " + cause)
+                .withCause(new NotReadyException())
+                .asRuntimeException())
         .orElse(failure);
   }
 

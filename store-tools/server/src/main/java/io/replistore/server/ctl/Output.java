@@ -25,13 +25,12 @@ record Output(PrintStream out, PrintStream err, boolean isJson) {
   static String printable(String text) {
     return UNPRINTABLE
         .matcher(text)
-        .replaceAll(
-            match ->
-                match
-                    .group()
-                    .chars()
-                    .mapToObj(c -> "\\\\u" + HexFormat.of().toHexDigits((char) c))
-                    .collect(Collectors.joining()));
+        .replaceAll(match ->
+            match
+                .group()
+                .chars()
+                .mapToObj(c -> "\\\\u" + HexFormat.of().toHexDigits((char) c))
+                .collect(Collectors.joining()));
   }
 
   /** {@code text} as one word of a POSIX shell; control characters need Bash's or Zsh's quotes. */

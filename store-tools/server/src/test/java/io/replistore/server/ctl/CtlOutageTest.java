@@ -94,11 +94,10 @@ class CtlOutageTest {
         }
         for (ReplicatedStore store : List.of(asked.store(), empty)) {
           await()
-              .untilAsserted(
-                  () ->
-                      assertThat(store.coordination().admin().problems())
-                          .map(Problem::code)
-                          .startsWith("DATA_LOST"));
+              .untilAsserted(() ->
+                  assertThat(store.coordination().admin().problems())
+                      .map(Problem::code)
+                      .startsWith("DATA_LOST"));
         }
       }
       awaitOutput(1, "cannot connect to " + address, "--endpoints");
@@ -132,10 +131,8 @@ class CtlOutageTest {
   }
 
   private static void fillQuota(ReplicatedStore store) {
-    assertThatThrownBy(
-            () ->
-                IntStream.range(0, 20)
-                    .forEach(i -> store.kv().put("/big/" + i, "x".repeat(100_000))))
+    assertThatThrownBy(() ->
+            IntStream.range(0, 20).forEach(i -> store.kv().put("/big/" + i, "x".repeat(100_000))))
         .isInstanceOf(NoSpaceException.class);
   }
 
@@ -177,13 +174,12 @@ class CtlOutageTest {
         List.of("problems", "--user=root:sesame", "--command-timeout=2s", "--endpoints=" + address);
     await()
         .atMost(Duration.ofMinutes(1))
-        .untilAsserted(
-            () -> {
-              ByteArrayOutputStream out = new ByteArrayOutputStream();
-              PrintStream print = new PrintStream(out, true, UTF_8);
-              int actual = Ctl.run(line, Map.of(), print, print);
-              assertThat(out.toString(UTF_8)).contains(texts);
-              assertThat(actual).isEqualTo(code);
-            });
+        .untilAsserted(() -> {
+          ByteArrayOutputStream out = new ByteArrayOutputStream();
+          PrintStream print = new PrintStream(out, true, UTF_8);
+          int actual = Ctl.run(line, Map.of(), print, print);
+          assertThat(out.toString(UTF_8)).contains(texts);
+          assertThat(actual).isEqualTo(code);
+        });
   }
 }

@@ -36,11 +36,10 @@ final class ContextCertificates {
    */
   private static Optional<X509Certificate> authority(InspectableContext context) {
     Comparator<X509Certificate> issuerFirst =
-        Comparator.comparing(
-            ca ->
-                context.chain().stream()
-                    .anyMatch(
-                        one -> one.getIssuerX500Principal().equals(ca.getSubjectX500Principal())));
+        Comparator.comparing(ca ->
+            context.chain().stream()
+                .anyMatch(
+                    one -> one.getIssuerX500Principal().equals(ca.getSubjectX500Principal())));
     return context.trusted().stream().max(issuerFirst.thenComparing(X509Certificate::getNotAfter));
   }
 

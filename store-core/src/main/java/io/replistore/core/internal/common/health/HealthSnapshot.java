@@ -18,12 +18,9 @@ public record HealthSnapshot(ClusterHealth cluster, boolean isReady) {
         cluster.leader(),
         cluster.leaderAbsence(),
         cluster.members().stream()
-            .map(
-                member ->
-                    List.of(
-                        member.member(),
-                        member.condition(),
-                        member.report().map(MemberReport::alarms)))
+            .map(member ->
+                List.of(
+                    member.member(), member.condition(), member.report().map(MemberReport::alarms)))
             .toList());
   }
 }

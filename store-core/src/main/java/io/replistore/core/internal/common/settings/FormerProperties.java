@@ -27,13 +27,12 @@ public final class FormerProperties {
 
   /** Adds the former names to the known properties, each with the type of its current name. */
   public static void addTo(Map<String, Class<?>> types) {
-    NAMES.forEach(
-        (name, former) -> {
-          Class<?> type = types.get(name);
-          if (type != null) {
-            types.put(former, type);
-          }
-        });
+    NAMES.forEach((name, former) -> {
+      Class<?> type = types.get(name);
+      if (type != null) {
+        types.put(former, type);
+      }
+    });
   }
 
   /**
@@ -44,27 +43,25 @@ public final class FormerProperties {
    */
   public static Map<String, Object> rename(Map<String, Object> values, Map<String, String> texts) {
     Map<String, Object> renamed = new HashMap<>(values);
-    NAMES.forEach(
-        (name, former) -> {
-          String text = texts.getOrDefault(former, "");
-          if (text.isEmpty()) {
-            return;
-          }
-          String current = texts.getOrDefault(name, "");
-          if (!current.isEmpty() && !current.equals(text)) {
-            throw new InvalidConfigException(
-                former,
-                text,
-                "is the former name of " + name + ", which is \"" + current + "\"; set only one");
-          }
-          log.warn("{} is deprecated; use {}", former, name);
-          values.forEach(
-              (key, value) -> {
-                if (key.startsWith(former)) {
-                  renamed.put(name + key.substring(former.length()), value);
-                }
-              });
-        });
+    NAMES.forEach((name, former) -> {
+      String text = texts.getOrDefault(former, "");
+      if (text.isEmpty()) {
+        return;
+      }
+      String current = texts.getOrDefault(name, "");
+      if (!current.isEmpty() && !current.equals(text)) {
+        throw new InvalidConfigException(
+            former,
+            text,
+            "is the former name of " + name + ", which is \"" + current + "\"; set only one");
+      }
+      log.warn("{} is deprecated; use {}", former, name);
+      values.forEach((key, value) -> {
+        if (key.startsWith(former)) {
+          renamed.put(name + key.substring(former.length()), value);
+        }
+      });
+    });
     return renamed;
   }
 }

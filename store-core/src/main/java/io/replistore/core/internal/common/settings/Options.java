@@ -55,10 +55,8 @@ public final class Options {
           option("self-repair", "selfRepair", FLAG, RAFT),
           option("restore-from", "restoreFrom", PATH, RAFT).indirect(),
           option("finalize-upgrade-after", "finalizeUpgradeAfter", TEXT, RAFT)
-              .converted(
-                  (text, limits) ->
-                      ValueFormats.durationOrNever(
-                          PREFIX + "finalize-upgrade-after", (String) text)),
+              .converted((text, limits) ->
+                  ValueFormats.durationOrNever(PREFIX + "finalize-upgrade-after", (String) text)),
           option("plaintext-allowed", "allowPlaintextOutsideLoopback", FLAG, RAFT),
           option("tls.certificate", "tls", PATH, RAFT).indirect(),
           option("tls.private-key", "tls", PATH, RAFT).indirect(),
@@ -102,11 +100,10 @@ public final class Options {
           option("quota", "limits", SIZE, RAFT, CLIENT, MEMORY)
               .converted((bytes, limits) -> limits.toBuilder().quotaBytes((Long) bytes).build()),
           option("history", "autoCompaction", DURATION, RAFT, MEMORY)
-              .converted(
-                  (time, limits) ->
-                      time.equals(Duration.ZERO)
-                          ? AutoCompaction.off()
-                          : AutoCompaction.keepFor((Duration) time)),
+              .converted((time, limits) ->
+                  time.equals(Duration.ZERO)
+                      ? AutoCompaction.off()
+                      : AutoCompaction.keepFor((Duration) time)),
 
           // The starter itself
           ofStarter("cluster", CLIENT, MEMORY),

@@ -34,12 +34,9 @@ public record Settings(
   /** The value of a property without which {@code other} has no effect. */
   public <T> T required(String name, Class<T> type, String other) {
     return get(name, type)
-        .orElseThrow(
-            () ->
-                new InvalidConfigException(
-                    Options.PREFIX + name,
-                    "",
-                    "must be set together with " + Options.PREFIX + other));
+        .orElseThrow(() ->
+            new InvalidConfigException(
+                Options.PREFIX + name, "", "must be set together with " + Options.PREFIX + other));
   }
 
   public boolean hasAny(String... names) {

@@ -81,11 +81,10 @@ public final class SettingsReader {
     add(file.properties(), true, file.lines()::placeOf);
     file.lines()
         .unread()
-        .forEach(
-            (name, line) ->
-                propertyOf(name)
-                    .or(() -> listOf(name))
-                    .ifPresent(property -> unread.put(property, line)));
+        .forEach((name, line) ->
+            propertyOf(name)
+                .or(() -> listOf(name))
+                .ifPresent(property -> unread.put(property, line)));
   }
 
   /** The list of which {@code name} is an entry, as in {@code replistore.peers.a}. */
@@ -102,58 +101,54 @@ public final class SettingsReader {
     Map<String, String> set = new HashMap<>();
     Map<String, String> unknown = new TreeMap<>();
     withMapsAsLists(ownEntries(source))
-        .forEach(
-            (name, text) -> {
-              Optional<String> property = propertyOf(name);
-              if (property.isEmpty()) {
-                unknown.put(name, ValueFormats.unquote(text));
-              } else if (!set.computeIfAbsent(property.get(), unused -> text).equals(text)) {
-                throw at(placeOf.apply(name), inTwoSpellings(name));
-              }
-            });
+        .forEach((name, text) -> {
+          Optional<String> property = propertyOf(name);
+          if (property.isEmpty()) {
+            unknown.put(name, ValueFormats.unquote(text));
+          } else if (!set.computeIfAbsent(property.get(), unused -> text).equals(text)) {
+            throw at(placeOf.apply(name), inTwoSpellings(name));
+          }
+        });
     if (!ValueFormats.unquote(set.getOrDefault(Options.PREFIX + "join", "")).isEmpty()) {
       // So a further member can use the file of the initial ones. It never bootstraps a cluster.
       texts.remove(Options.PREFIX + "peers");
     }
-    set.forEach(
-        (name, text) -> {
-          if ((name.equals(Options.PASSWORD) ? text : ValueFormats.unquote(text)).isEmpty()) {
-            texts.putIfAbsent(name, text);
-          } else {
-            texts.put(name, text);
-            places.put(name, placeOf.apply(name));
-            unread.remove(name);
-          }
-        });
+    set.forEach((name, text) -> {
+      if ((name.equals(Options.PASSWORD) ? text : ValueFormats.unquote(text)).isEmpty()) {
+        texts.putIfAbsent(name, text);
+      } else {
+        texts.put(name, text);
+        places.put(name, placeOf.apply(name));
+        unread.remove(name);
+      }
+    });
     boolean isSystem = source.containsKey("java.version");
-    unknown.forEach(
-        (name, text) -> {
-          try {
-            onUnknown(
-                name, text, !isFile && (isSystem || name.startsWith("REPLISTORE_")), set.keySet());
-          } catch (InvalidConfigException e) {
-            throw at(placeOf.apply(name), e);
-          }
-        });
+    unknown.forEach((name, text) -> {
+      try {
+        onUnknown(
+            name, text, !isFile && (isSystem || name.startsWith("REPLISTORE_")), set.keySet());
+      } catch (InvalidConfigException e) {
+        throw at(placeOf.apply(name), e);
+      }
+    });
   }
 
   /** As under Spring, the entries of all sources are merged. */
   private Map<String, String> withMapsAsLists(Map<String, String> entries) {
     Map<String, String> result = new TreeMap<>();
-    entries.forEach(
-        (name, text) -> {
-          Matcher member = MEMBER.matcher(name);
-          String list = member.matches() ? member.group(1) : "";
-          if (!Options.MEMBER_LISTS.contains(list) || !known.containsKey(list) || text.isBlank()) {
-            result.put(name, text);
-          } else if (!entries.getOrDefault(list, "").isBlank()) {
-            throw inTwoSpellings(list);
-          } else {
-            Map<String, String> all = members.computeIfAbsent(list, unused -> new TreeMap<>());
-            all.put(member.group(2), member.group(2) + "=" + ValueFormats.unquote(text));
-            result.put(list, String.join(",", all.values()));
-          }
-        });
+    entries.forEach((name, text) -> {
+      Matcher member = MEMBER.matcher(name);
+      String list = member.matches() ? member.group(1) : "";
+      if (!Options.MEMBER_LISTS.contains(list) || !known.containsKey(list) || text.isBlank()) {
+        result.put(name, text);
+      } else if (!entries.getOrDefault(list, "").isBlank()) {
+        throw inTwoSpellings(list);
+      } else {
+        Map<String, String> all = members.computeIfAbsent(list, unused -> new TreeMap<>());
+        all.put(member.group(2), member.group(2) + "=" + ValueFormats.unquote(text));
+        result.put(list, String.join(",", all.values()));
+      }
+    });
     return result;
   }
 
@@ -184,17 +179,16 @@ public final class SettingsReader {
           .forEach(name -> all.putIfAbsent(name, properties.getProperty(name))); // its defaults
     }
     Map<String, String> own = new TreeMap<>();
-    all.forEach(
-        (key, value) -> {
-          Matcher name = OWN_NAME.matcher(String.valueOf(key));
-          if (name.matches() && !SERVICE_LINK.matcher(key + "=" + value).matches()) {
-            own.put(
-                name.group(1),
-                value instanceof Collection<?> items
-                    ? items.stream().map(String::valueOf).collect(Collectors.joining(","))
-                    : Objects.toString(value, ""));
-          }
-        });
+    all.forEach((key, value) -> {
+      Matcher name = OWN_NAME.matcher(String.valueOf(key));
+      if (name.matches() && !SERVICE_LINK.matcher(key + "=" + value).matches()) {
+        own.put(
+            name.group(1),
+            value instanceof Collection<?> items
+                ? items.stream().map(String::valueOf).collect(Collectors.joining(","))
+                : Objects.toString(value, ""));
+      }
+    });
     return own;
   }
 
@@ -249,25 +243,22 @@ public final class SettingsReader {
   private Settings parse() {
     Map<String, Object> values = new HashMap<>();
     Map<String, String> shown = new TreeMap<>();
-    texts.forEach(
-        (name, written) -> {
-          String place = places.getOrDefault(name, "");
-          boolean isSecret = name.equals(Options.PASSWORD);
-          Format format = known.getOrDefault(name, Format.TEXT);
-          try {
-            String text = isSecret ? written : normalize(format, name, written, place);
-            shown.put(name, isSecret ? Typos.HIDDEN : withoutCredentials(name, text));
-            if (!text.isEmpty()) {
-              values.put(name, format.parse(name, text));
-            }
-          } catch (InvalidConfigException e) {
-            throw at(
-                place,
-                mayBePassword(name)
-                    ? new InvalidConfigException(name, Typos.HIDDEN, e.reason())
-                    : e);
-          }
-        });
+    texts.forEach((name, written) -> {
+      String place = places.getOrDefault(name, "");
+      boolean isSecret = name.equals(Options.PASSWORD);
+      Format format = known.getOrDefault(name, Format.TEXT);
+      try {
+        String text = isSecret ? written : normalize(format, name, written, place);
+        shown.put(name, isSecret ? Typos.HIDDEN : withoutCredentials(name, text));
+        if (!text.isEmpty()) {
+          values.put(name, format.parse(name, text));
+        }
+      } catch (InvalidConfigException e) {
+        throw at(
+            place,
+            mayBePassword(name) ? new InvalidConfigException(name, Typos.HIDDEN, e.reason()) : e);
+      }
+    });
     return new Settings(mode, FormerProperties.rename(values, shown), shown, unread);
   }
 

@@ -31,12 +31,11 @@ public final class Tasks {
   public static boolean isTaken(Executor executor, Runnable task) {
     AtomicBoolean isDecided = new AtomicBoolean();
     try {
-      executor.execute(
-          () -> {
-            if (isDecided.compareAndSet(false, true)) {
-              task.run();
-            }
-          });
+      executor.execute(() -> {
+        if (isDecided.compareAndSet(false, true)) {
+          task.run();
+        }
+      });
       return true;
     } catch (RejectedExecutionException | OutOfMemoryError e) {
       // A pool that fails to start a thread may have put the task into its queue before.

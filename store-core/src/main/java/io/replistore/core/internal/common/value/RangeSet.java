@@ -52,10 +52,8 @@ public final class RangeSet {
   /** The ranges in order, no two of which touch. */
   public List<KeyRange> toList() {
     List<KeyRange> all = new ArrayList<>();
-    ranges.forEach(
-        (start, end) ->
-            all.add(
-                end.isEmpty() ? KeyRange.atLeast(start) : KeyRange.closedOpen(start, end.get())));
+    ranges.forEach((start, end) ->
+        all.add(end.isEmpty() ? KeyRange.atLeast(start) : KeyRange.closedOpen(start, end.get())));
     return all;
   }
 

@@ -155,19 +155,18 @@ public final class AutoCompactor implements AutoCloseable {
   private CompletableFuture<?> compact(long target, long now) {
     return proposer
         .propose(new Proposal(new Command.Compact(target), timeout))
-        .whenComplete(
-            (outcome, failure) -> {
-              if (outcome instanceof Outcome.Done) {
-                compactedNanos.set(now);
-                duty.onSuccess();
-                log.debug("auto-compaction completed revision={}", target);
-              } else if (failure != null) {
-                duty.onFailure(failure);
-              } else if (outcome instanceof Outcome.Rejected rejected
-                  && !(rejected.reason() instanceof CompactedException)) {
-                duty.onFailure(rejected.reason());
-              }
-            });
+        .whenComplete((outcome, failure) -> {
+          if (outcome instanceof Outcome.Done) {
+            compactedNanos.set(now);
+            duty.onSuccess();
+            log.debug("auto-compaction completed revision={}", target);
+          } else if (failure != null) {
+            duty.onFailure(failure);
+          } else if (outcome instanceof Outcome.Rejected rejected
+              && !(rejected.reason() instanceof CompactedException)) {
+            duty.onFailure(rejected.reason());
+          }
+        });
   }
 
   /** Stops the schedule. A compaction that was already proposed may still be applied. */

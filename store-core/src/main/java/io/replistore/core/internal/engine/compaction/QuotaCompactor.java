@@ -158,16 +158,15 @@ final class QuotaCompactor implements Proposer, AutoCloseable {
     CompletableFuture<?> unused =
         NOT_COMPACTED
             .thenCompose(none -> compact(cost))
-            .whenComplete(
-                (compacted, failure) -> {
-                  inFlight.set(null);
-                  own.complete(failure == null && compacted);
-                  if (failure != null) {
-                    duty.onFailure(failure);
-                  } else {
-                    duty.onSuccess();
-                  }
-                });
+            .whenComplete((compacted, failure) -> {
+              inFlight.set(null);
+              own.complete(failure == null && compacted);
+              if (failure != null) {
+                duty.onFailure(failure);
+              } else {
+                duty.onSuccess();
+              }
+            });
     return own;
   }
 

@@ -97,11 +97,10 @@ public final class KeyTtls implements Proposer {
             new Proposal(
                 new Command.LeaseGrant(lease, ttl.get().toMillis(), state.quota().bytes()),
                 deadline.left()))
-        .thenCompose(
-            outcome ->
-                outcome instanceof Outcome.Rejected
-                    ? completedFuture(outcome)
-                    : proposeCompatibly(attached, id, deadline));
+        .thenCompose(outcome ->
+            outcome instanceof Outcome.Rejected
+                ? completedFuture(outcome)
+                : proposeCompatibly(attached, id, deadline));
   }
 
   /** Whether {@code command} may grant, renew or checkpoint a lease. */

@@ -79,11 +79,10 @@ public final class LocalReader {
     }
     long begin = state.ticker().nanos();
     return whenReady(consistency, timeout)
-        .thenCompose(
-            done ->
-                store.revision() >= revision
-                    ? READY
-                    : state.gate().awaitRead(revision, timeout, begin));
+        .thenCompose(done ->
+            store.revision() >= revision
+                ? READY
+                : state.gate().awaitRead(revision, timeout, begin));
   }
 
   /** Completes when this member may serve a read of {@code consistency}. */
@@ -148,12 +147,11 @@ public final class LocalReader {
 
   /** The revision that {@code options} select. Throws if that revision cannot be read. */
   private long pinnedRevision(GetOptions options) {
-    return state.read(
-        view -> {
-          long at = options.atRevision().map(Revision::value).orElse(view.revision());
-          view.checkReadable(at);
-          return at;
-        });
+    return state.read(view -> {
+      long at = options.atRevision().map(Revision::value).orElse(view.revision());
+      view.checkReadable(at);
+      return at;
+    });
   }
 
   public TxnResult txn(TxnRequest request) {

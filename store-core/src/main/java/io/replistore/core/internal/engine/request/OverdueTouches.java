@@ -52,12 +52,11 @@ public record OverdueTouches(
         .thenApplyAsync(
             current -> state.store().read(view -> overdue(view, keys, command)),
             state.threads().background())
-        .thenCompose(
-            overdue ->
-                CompletableFuture.allOf(
-                    overdue.stream()
-                        .map(lease -> expire(lease, deadline.left()))
-                        .toArray(CompletableFuture<?>[]::new)))
+        .thenCompose(overdue ->
+            CompletableFuture.allOf(
+                overdue.stream()
+                    .map(lease -> expire(lease, deadline.left()))
+                    .toArray(CompletableFuture<?>[]::new)))
         .thenCompose(expired -> proposer.propose(proposal.withTimeout(deadline.left())));
   }
 
@@ -103,10 +102,9 @@ public record OverdueTouches(
         .get()
         .keepAlive(lease, timeout)
         .thenAccept(renewed -> {})
-        .exceptionallyCompose(
-            failure ->
-                Futures.cause(failure) instanceof LeaseNotFoundException
-                    ? CompletableFuture.completedFuture(null)
-                    : CompletableFuture.failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            Futures.cause(failure) instanceof LeaseNotFoundException
+                ? CompletableFuture.completedFuture(null)
+                : CompletableFuture.failedFuture(failure));
   }
 }

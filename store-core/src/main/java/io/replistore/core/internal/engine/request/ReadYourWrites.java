@@ -71,12 +71,11 @@ public record ReadYourWrites(MemberId self, RevisionGate gate, Ticker ticker) {
    */
   public CompletableFuture<Lease> renewal(
       CompletableFuture<Lease> renewed, Duration timeout, LongSupplier readable) {
-    return renewed.thenCompose(
-        lease ->
-            lease.header().member().equals(self)
-                ? renewed
-                : gate.await(revision(lease), timeout)
-                    .handle((done, late) -> atRevision(lease, readable.getAsLong())));
+    return renewed.thenCompose(lease ->
+        lease.header().member().equals(self)
+            ? renewed
+            : gate.await(revision(lease), timeout)
+                .handle((done, late) -> atRevision(lease, readable.getAsLong())));
   }
 
   private static Lease atRevision(Lease lease, long here) {
@@ -100,21 +99,18 @@ public record ReadYourWrites(MemberId self, RevisionGate gate, Ticker ticker) {
       ToLongFunction<T> revision,
       UnaryOperator<StoreException> whenLate) {
     long begin = ticker.nanos();
-    return response.thenCompose(
-        given -> {
-          long needed = revision.applyAsLong(given);
-          if (gate.current() >= needed) {
-            return response;
-          }
-          return gate.await(needed, timeout, begin)
-              .handle(
-                  (done, failure) -> {
-                    if (failure != null
-                        && failure.getCause() instanceof DeadlineExceededException late) {
-                      throw whenLate.apply(late);
-                    }
-                    return given;
-                  });
-        });
+    return response.thenCompose(given -> {
+      long needed = revision.applyAsLong(given);
+      if (gate.current() >= needed) {
+        return response;
+      }
+      return gate.await(needed, timeout, begin)
+          .handle((done, failure) -> {
+            if (failure != null && failure.getCause() instanceof DeadlineExceededException late) {
+              throw whenLate.apply(late);
+            }
+            return given;
+          });
+    });
   }
 }

@@ -156,16 +156,15 @@ public final class RequestProposer {
     long begin = state.ticker().nanos();
     Duration timeout = options.timeout().orElse(defaultTimeout);
     return propose(Operation.COMPACT, new Command.Compact(revision.value()), options.timeout())
-        .thenCompose(
-            outcome -> {
-              if (!(outcome instanceof Outcome.Done done)) {
-                return CompletableFuture.completedFuture(outcome);
-              }
-              Duration left = timeout.minusNanos(state.ticker().nanos() - begin);
-              CompletableFuture<Void> here =
-                  options.physical() ? whenRemoved(revision, left) : whenCompacted(done, left);
-              return here.handle((none, failure) -> response(done, failure));
-            });
+        .thenCompose(outcome -> {
+          if (!(outcome instanceof Outcome.Done done)) {
+            return CompletableFuture.completedFuture(outcome);
+          }
+          Duration left = timeout.minusNanos(state.ticker().nanos() - begin);
+          CompletableFuture<Void> here =
+              options.physical() ? whenRemoved(revision, left) : whenCompacted(done, left);
+          return here.handle((none, failure) -> response(done, failure));
+        });
   }
 
   private CompletableFuture<Void> whenRemoved(Revision revision, Duration timeout) {

@@ -46,12 +46,11 @@ final class LocalLog implements Proposer {
 
   @Override
   public CompletableFuture<Outcome> propose(Proposal proposal) {
-    return pending.admit(
-        () -> {
-          CompletableFuture<Outcome> outcome = proposeQuietly(proposal.command(), proposal.id());
-          state.threads().dispatcher().settle();
-          return outcome;
-        });
+    return pending.admit(() -> {
+      CompletableFuture<Outcome> outcome = proposeQuietly(proposal.command(), proposal.id());
+      state.threads().dispatcher().settle();
+      return outcome;
+    });
   }
 
   /** Applies a command. The caller must settle the dispatcher afterwards. */

@@ -227,12 +227,11 @@ final class SingleMemberCluster implements ClusterState {
   private Subscription notifyOnce(Runnable call) {
     AtomicBoolean ended = new AtomicBoolean();
     try {
-      callbacks.execute(
-          () -> {
-            if (!ended.get() && state.serving().rejection() == null) {
-              report(call);
-            }
-          });
+      callbacks.execute(() -> {
+        if (!ended.get() && state.serving().rejection() == null) {
+          report(call);
+        }
+      });
     } catch (RejectedExecutionException e) {
       // The store has been closed, so no call may begin any more.
     }

@@ -98,12 +98,11 @@ public final class AlarmSources {
     if (quota.update(meta) || (leases.isFull() && !table.version().supports(Feature.LEASE_CLOCK))) {
       alarms.add(Alarm.NO_SPACE);
     }
-    conditions.forEach(
-        (alarm, condition) -> {
-          if (condition.getAsBoolean()) {
-            alarms.add(alarm);
-          }
-        });
+    conditions.forEach((alarm, condition) -> {
+      if (condition.getAsBoolean()) {
+        alarms.add(alarm);
+      }
+    });
     if (!table.isEmpty() && !table.version().supports(Feature.BACKUP_ALARM)) {
       alarms.remove(Alarm.NO_BACKUP);
     }

@@ -62,11 +62,10 @@ public final class ServingState {
    */
   <T> T read(MvccStore store, Function<ReadView, T> reader) {
     try {
-      return store.read(
-          view -> {
-            checkReadable(view.revision());
-            return reader.apply(view);
-          });
+      return store.read(view -> {
+        checkReadable(view.revision());
+        return reader.apply(view);
+      });
     } catch (CorruptionException e) {
       throw Objects.requireNonNullElse(now().rejection(), e);
     }

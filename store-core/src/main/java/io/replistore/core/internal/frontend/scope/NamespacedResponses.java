@@ -99,13 +99,12 @@ record NamespacedResponses(KeyPrefix prefix) {
       UnaryOperator<T> response,
       UnaryOperator<StoreException> failure) {
     return result(call, UnaryOperator.identity(), failure)
-        .handle(
-            (given, thrown) -> {
-              if (thrown != null) {
-                throw translated(thrown, failure);
-              }
-              return response.apply(given);
-            });
+        .handle((given, thrown) -> {
+          if (thrown != null) {
+            throw translated(thrown, failure);
+          }
+          return response.apply(given);
+        });
   }
 
   private static RuntimeException translated(

@@ -97,21 +97,16 @@ public record ConfigAdmin(AdminScope scope) {
                 ? Optional.empty()
                 : valid.stream().min(Comparator.naturalOrder()),
             views.stream()
-                .flatMap(
-                    view ->
-                        view.rejections().stream()
-                            .map(why -> RejectionText.of(why.cause()))
-                            .reduce((first, second) -> first + "; " + second)
-                            .stream())
+                .flatMap(view ->
+                    view.rejections().stream()
+                        .map(why -> RejectionText.of(why.cause()))
+                        .reduce((first, second) -> first + "; " + second)
+                        .stream())
                 .findFirst(),
             views.stream()
                 .limit(1)
-                .flatMap(
-                    view ->
-                        view
-                            .unread()
-                            .byAll(all.stream().map(StoreConfig::unread).toList())
-                            .stream())
+                .flatMap(view ->
+                    view.unread().byAll(all.stream().map(StoreConfig::unread).toList()).stream())
                 .limit(UNREAD_MAX)
                 .map(key -> ConfigContent.name(keys.prefix(), key).utf8())
                 .toList()));

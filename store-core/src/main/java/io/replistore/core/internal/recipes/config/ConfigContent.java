@@ -108,9 +108,8 @@ record ConfigContent(NavigableMap<Bytes, Bytes> values, Predicate<Bytes> isLease
   /** The content after {@code edits}; an empty edit removes the value. */
   ConfigContent with(Map<Bytes, Optional<Bytes>> edits) {
     TreeMap<Bytes, Bytes> edited = new TreeMap<>(values);
-    edits.forEach(
-        (name, value) ->
-            value.ifPresentOrElse(put -> edited.put(name, put), () -> edited.remove(name)));
+    edits.forEach((name, value) ->
+        value.ifPresentOrElse(put -> edited.put(name, put), () -> edited.remove(name)));
     return new ConfigContent(edited);
   }
 

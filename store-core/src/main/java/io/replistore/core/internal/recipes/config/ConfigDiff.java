@@ -48,13 +48,9 @@ record ConfigDiff(List<Edit> edits) {
     return new ConfigDiff(
         names
             .filter(name -> !name.isEmpty())
-            .map(
-                name ->
-                    new Edit(
-                        name,
-                        value(before, name),
-                        before.isLeased().test(name),
-                        value(after, name)))
+            .map(name ->
+                new Edit(
+                    name, value(before, name), before.isLeased().test(name), value(after, name)))
             .filter(edit -> !edit.before().equals(edit.after()))
             .toList());
   }

@@ -57,29 +57,27 @@ record ConfigEditor(
           keys.prefix().toString(),
           "must have an open view on this instance to validate the values; check the prefix, including a final slash, or use an instance that reads the configuration");
     }
-    return retry(
-        () -> {
-          ConfigHistory history = withCurrentValues(records.get());
-          ConfigContent now = history.now().content();
-          Edits change = new Edits(history.now(), limits());
-          edit.accept(history, change);
-          // A put of the same value still removes its TTL.
-          change
-              .edits
-              .entrySet()
-              .removeIf(
-                  entry ->
-                      entry.getValue().equals(Optional.ofNullable(now.values().get(entry.getKey())))
-                          && !now.isLeased().test(entry.getKey()));
-          if (!change.edits.isEmpty()) {
-            checkSeen(history);
-          }
-          ConfigContent result = now.with(change.edits);
-          views.forEach(view -> view.validate(result));
-          return change.edits.isEmpty()
-              ? Optional.of(AdminOutcome.ofConfig(keys.prefix(), history.latest(), false))
-              : commit(change).map(made -> AdminOutcome.ofConfig(keys.prefix(), made, true));
-        });
+    return retry(() -> {
+      ConfigHistory history = withCurrentValues(records.get());
+      ConfigContent now = history.now().content();
+      Edits change = new Edits(history.now(), limits());
+      edit.accept(history, change);
+      // A put of the same value still removes its TTL.
+      change
+          .edits
+          .entrySet()
+          .removeIf(entry ->
+              entry.getValue().equals(Optional.ofNullable(now.values().get(entry.getKey())))
+                  && !now.isLeased().test(entry.getKey()));
+      if (!change.edits.isEmpty()) {
+        checkSeen(history);
+      }
+      ConfigContent result = now.with(change.edits);
+      views.forEach(view -> view.validate(result));
+      return change.edits.isEmpty()
+          ? Optional.of(AdminOutcome.ofConfig(keys.prefix(), history.latest(), false))
+          : commit(change).map(made -> AdminOutcome.ofConfig(keys.prefix(), made, true));
+    });
   }
 
   private Optional<Revision> commit(Edits change) {
@@ -92,9 +90,8 @@ record ConfigEditor(
             scope.store().withReserve().txn(),
             List.of(change.stored.noPutSince()),
             nested(change.ops()));
-    made.ifPresent(
-        revision ->
-            recorder.ifPresent(history -> history.attribute(revision, scope.options().user())));
+    made.ifPresent(revision ->
+        recorder.ifPresent(history -> history.attribute(revision, scope.options().user())));
     return made;
   }
 
@@ -114,36 +111,35 @@ record ConfigEditor(
 
   /** The result is the revision from which the history has no old values. */
   AdminOutcome<Revision> eraseHistory() {
-    return retry(
-        () -> {
-          List<KeyValue> records = keys.read(scope.store().kv(), "eraseHistory", o -> o);
-          if (records.isEmpty()
-              && views.isEmpty()
-              && scope.firstKeys(keys.unprotected().all(), 1).isEmpty()) {
-            // A success would make the operator believe that a secret is gone.
-            throw new InvalidArgumentException(
-                "prefix",
-                keys.prefix().toString(),
-                "must be that of a configuration with a history; check the prefix, including a final slash");
-          }
-          ConfigHistory history = withCurrentValues(records);
-          checkSeen(history);
-          TxnResult result =
-              scope
-                  .store()
-                  .withReserve()
-                  .txn()
-                  .when(
-                      Stream.concat(
-                              Stream.of(history.now().noPutSince()),
-                              keys.isHead(keys.headIn(records)).stream())
-                          .toList())
-                  .then(erasure(history, records))
-                  .commit();
-          return Optional.of(result.revision())
-              .filter(made -> result.succeeded())
-              .map(made -> AdminOutcome.ofConfig(keys.prefix(), made, true));
-        });
+    return retry(() -> {
+      List<KeyValue> records = keys.read(scope.store().kv(), "eraseHistory", o -> o);
+      if (records.isEmpty()
+          && views.isEmpty()
+          && scope.firstKeys(keys.unprotected().all(), 1).isEmpty()) {
+        // A success would make the operator believe that a secret is gone.
+        throw new InvalidArgumentException(
+            "prefix",
+            keys.prefix().toString(),
+            "must be that of a configuration with a history; check the prefix, including a final slash");
+      }
+      ConfigHistory history = withCurrentValues(records);
+      checkSeen(history);
+      TxnResult result =
+          scope
+              .store()
+              .withReserve()
+              .txn()
+              .when(
+                  Stream.concat(
+                          Stream.of(history.now().noPutSince()),
+                          keys.isHead(keys.headIn(records)).stream())
+                      .toList())
+              .then(erasure(history, records))
+              .commit();
+      return Optional.of(result.revision())
+          .filter(made -> result.succeeded())
+          .map(made -> AdminOutcome.ofConfig(keys.prefix(), made, true));
+    });
   }
 
   private List<Op> erasure(ConfigHistory history, List<KeyValue> records) {

@@ -162,11 +162,10 @@ final class ConfigHistories {
   }
 
   private void sweepDue() {
-    due.forEach(
-        (store, sessions) -> {
-          due.remove(store);
-          new HistorySweeper(new AdminScope(sessions, AdminOptions.DEFAULT)).sweep();
-        });
+    due.forEach((store, sessions) -> {
+      due.remove(store);
+      new HistorySweeper(new AdminScope(sessions, AdminOptions.DEFAULT)).sweep();
+    });
   }
 
   synchronized void onNotKept(HistoryKeys keys, StoreException failure) {

@@ -72,11 +72,10 @@ final class Edits implements ConfigEdit {
   /** The operations of the change, including the put of the key that equals the prefix. */
   List<Op> ops() {
     List<Op> ops = new ArrayList<>();
-    edits.forEach(
-        (name, value) -> {
-          Bytes key = stored.prefix().concat(name);
-          ops.add(value.isPresent() ? Op.put(key, value.get()) : Op.delete(key));
-        });
+    edits.forEach((name, value) -> {
+      Bytes key = stored.prefix().concat(name);
+      ops.add(value.isPresent() ? Op.put(key, value.get()) : Op.delete(key));
+    });
     ops.add(Op.put(stored.prefix(), Bytes.empty()));
     return ops;
   }

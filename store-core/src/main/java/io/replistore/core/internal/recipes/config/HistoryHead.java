@@ -80,11 +80,10 @@ record HistoryHead(
     Revision deleted = marked.isAfter(seenAt) ? marked : now.revision();
     Set<Revision> writes =
         diff.edits().stream()
-            .map(
-                edit ->
-                    edit.after().isEmpty()
-                        ? deleted
-                        : now.modRevision(now.prefix().concat(edit.name())))
+            .map(edit ->
+                edit.after().isEmpty()
+                    ? deleted
+                    : now.modRevision(now.prefix().concat(edit.name())))
             .collect(Collectors.toSet());
     return new Version(Collections.max(writes), bytes, writes.size() > 1, author);
   }
@@ -112,15 +111,14 @@ record HistoryHead(
   HistoryHead withAuthors(Map<Revision, Authorship> authors) {
     List<Version> attributed =
         versions.stream()
-            .map(
-                one ->
-                    one.isMerged()
-                        ? one
-                        : new Version(
-                            one.revision(),
-                            one.bytes(),
-                            false,
-                            authors.getOrDefault(one.revision(), one.author())))
+            .map(one ->
+                one.isMerged()
+                    ? one
+                    : new Version(
+                        one.revision(),
+                        one.bytes(),
+                        false,
+                        authors.getOrDefault(one.revision(), one.author())))
             .toList();
     return new HistoryHead(seenAt, digest, copy, emptySince, attributed);
   }

@@ -102,70 +102,64 @@ final class HistoryRecorder implements RecipeLoop.Recipe {
 
   /** Notes that the view uses {@code substitute} instead of {@code stored}, or needs none. */
   void judge(StoredValues stored, Optional<ValidContent<?>> substitute) {
-    post(
-        () -> {
-          if (!stored.revision().isBefore(judged)) {
-            judged = stored.revision();
-            long due = dueNanos(true);
-            verdict =
-                new Verdict(
-                    stored,
-                    substitute,
-                    verdict != null && verdict.dueNanos - due < 0 ? verdict.dueNanos : due);
-          }
-        });
+    post(() -> {
+      if (!stored.revision().isBefore(judged)) {
+        judged = stored.revision();
+        long due = dueNanos(true);
+        verdict =
+            new Verdict(
+                stored,
+                substitute,
+                verdict != null && verdict.dueNanos - due < 0 ? verdict.dueNanos : due);
+      }
+    });
   }
 
   /** Names the author of a write, and records the write without delay. */
   void attribute(Revision revision, String user) {
     Authorship author =
         Authorship.of(ticker.epochMillis(), sessions.store().cluster().self().toString(), user);
-    post(
-        () -> {
-          authors.put(revision, author);
-          if (authors.size() > writer.versionsMax()) {
-            authors.pollFirstEntry();
-          }
-          if (authors.containsKey(revision)
-              && !last.revision().isBefore(revision)
-              && pending.stream().noneMatch(this::isOwn)) {
-            // Another view has already recorded the write, without an author.
-            pending.add(
-                new Pending(new Observation(last, last, Authorship.UNKNOWN), ticker.nanos()));
-          }
-        });
+    post(() -> {
+      authors.put(revision, author);
+      if (authors.size() > writer.versionsMax()) {
+        authors.pollFirstEntry();
+      }
+      if (authors.containsKey(revision)
+          && !last.revision().isBefore(revision)
+          && pending.stream().noneMatch(this::isOwn)) {
+        // Another view has already recorded the write, without an author.
+        pending.add(new Pending(new Observation(last, last, Authorship.UNKNOWN), ticker.nanos()));
+      }
+    });
   }
 
   /** Writes what is pending without delay. Completes when that is done or has failed. */
   CompletableFuture<?> flush() {
     CompletableFuture<Boolean> done = new CompletableFuture<>();
-    loop.post(
-        () -> {
-          flushes.add(done);
-          loop.resume();
-        });
+    loop.post(() -> {
+      flushes.add(done);
+      loop.resume();
+    });
     return CompletableFuture.anyOf(done, ended);
   }
 
   /** Tries what is pending once more, and then ends. */
   void close() {
-    loop.post(
-        () -> {
-          isClosing = true;
-          loop.resume();
-        });
+    loop.post(() -> {
+      isClosing = true;
+      loop.resume();
+    });
   }
 
   /** Posts an event, which is dropped if a repair discards the data that it is about. */
   private void post(Runnable event) {
     long posted = sessions.context().epoch().getAsLong();
-    loop.post(
-        () -> {
-          forgetRepaired();
-          if (epoch == posted) {
-            event.run();
-          }
-        });
+    loop.post(() -> {
+      forgetRepaired();
+      if (epoch == posted) {
+        event.run();
+      }
+    });
   }
 
   private void forgetRepaired() {
@@ -266,11 +260,10 @@ final class HistoryRecorder implements RecipeLoop.Recipe {
     ValidVersions versions = new ValidVersions(writer.store(), writer.keys());
     verdict = null;
     loop.await(
-        Futures.of(
-            () ->
-                next.substitute.isPresent()
-                    ? versions.keep(next.substitute.get(), next.stored)
-                    : versions.release(next.stored)),
+        Futures.of(() ->
+            next.substitute.isPresent()
+                ? versions.keep(next.substitute.get(), next.stored)
+                : versions.release(next.stored)),
         done -> onWritten(),
         failure -> {
           if (next.substitute.isPresent()) {

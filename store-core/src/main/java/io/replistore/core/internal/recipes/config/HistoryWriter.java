@@ -65,11 +65,10 @@ record HistoryWriter(
     }
     return valuesAt(head.seenAt())
         .thenApply(old -> Optional.of(old.content()).filter(head::endsWith))
-        .exceptionallyCompose(
-            failure ->
-                Futures.cause(failure) instanceof CompactedException
-                    ? completedFuture(Optional.empty())
-                    : CompletableFuture.failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            Futures.cause(failure) instanceof CompactedException
+                ? completedFuture(Optional.empty())
+                : CompletableFuture.failedFuture(failure));
   }
 
   private record Attempt(
@@ -97,11 +96,10 @@ record HistoryWriter(
       }
       return writer
           .contentOf(head)
-          .thenCompose(
-              base ->
-                  base.isPresent()
-                      ? append(head, ConfigDiff.between(base.get(), change.after().content()))
-                      : restart(head));
+          .thenCompose(base ->
+              base.isPresent()
+                  ? append(head, ConfigDiff.between(base.get(), change.after().content()))
+                  : restart(head));
     }
 
     /**

@@ -24,11 +24,10 @@ record KeptVersion(Revision revision, Bytes rejectedDigest, ConfigContent conten
       MessageDigest sha = MessageDigest.getInstance("SHA-256");
       content
           .named()
-          .forEach(
-              (name, value) -> {
-                update(sha, name);
-                update(sha, value);
-              });
+          .forEach((name, value) -> {
+            update(sha, name);
+            update(sha, value);
+          });
       byte[] hash = sha.digest();
       return Bytes.utf8(HexFormat.of().formatHex(hash, 0, 16));
     } catch (NoSuchAlgorithmException e) {

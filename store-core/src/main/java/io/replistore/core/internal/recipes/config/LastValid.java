@@ -102,9 +102,8 @@ record LastValid<T>(KeyValueStore kv, Cluster cluster, HistoryKeys keys, ConfigR
   private Optional<ValidContent<T>> inHistory(List<KeyValue> stored, StoredValues rejected) {
     if (keys.headIn(stored)
         .flatMap(HistoryHead::decode)
-        .filter(
-            head ->
-                head.seenAt().isBefore(rejected.revision()) || head.endsWith(rejected.content()))
+        .filter(head ->
+            head.seenAt().isBefore(rejected.revision()) || head.endsWith(rejected.content()))
         .isEmpty()) {
       return Optional.empty(); // There is no history, or the view is about to see later values.
     }

@@ -64,11 +64,10 @@ public final class OpenConfigViews {
   public Map<Bytes, ConfigRejection> byPrefix() {
     SortedMap<Bytes, ConfigRejection> rejections = new TreeMap<>();
     open.keySet()
-        .forEach(
-            view ->
-                view.rejections().stream()
-                    .findFirst()
-                    .ifPresent(why -> rejections.put(view.prefix(), why)));
+        .forEach(view ->
+            view.rejections().stream()
+                .findFirst()
+                .ifPresent(why -> rejections.put(view.prefix(), why)));
     return Collections.unmodifiableMap(rejections);
   }
 }

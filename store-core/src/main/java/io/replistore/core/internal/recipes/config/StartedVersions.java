@@ -128,18 +128,17 @@ public final class StartedVersions<T> {
     CompletableFuture<Void> saved =
         ready
             .thenCompose(none -> save(new KeptVersion(revision, Bytes.empty(), used)))
-            .exceptionally(
-                failure -> {
-                  Throwable cause = Futures.cause(failure);
-                  if (!(cause instanceof NotPermittedException
-                      || cause instanceof StoreClosedException)) {
-                    log.warn(
-                        "cannot record the version that has started; a failed start cannot return to it prefix={} reason={}",
-                        view.prefix(),
-                        StoreException.describe(cause));
-                  }
-                  return null;
-                });
+            .exceptionally(failure -> {
+              Throwable cause = Futures.cause(failure);
+              if (!(cause instanceof NotPermittedException
+                  || cause instanceof StoreClosedException)) {
+                log.warn(
+                    "cannot record the version that has started; a failed start cannot return to it prefix={} reason={}",
+                    view.prefix(),
+                    StoreException.describe(cause));
+              }
+              return null;
+            });
     if (isCaughtUp) {
       saved.join();
     }

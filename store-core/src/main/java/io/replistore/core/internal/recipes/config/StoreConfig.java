@@ -278,17 +278,16 @@ public final class StoreConfig<T> implements ConfigView<T> {
   private void logRejection(ConfigState<T> state) {
     state
         .reason()
-        .ifPresent(
-            reason ->
-                log.warn(
-                    "configuration rejected; {} prefix={} revision={} reason={}",
-                    state
-                        .current()
-                        .map(valid -> "that of revision " + valid.revision() + " is in effect")
-                        .orElse("no valid one is known, so reading it fails"),
-                    prefix,
-                    state.revision(),
-                    reason));
+        .ifPresent(reason ->
+            log.warn(
+                "configuration rejected; {} prefix={} revision={} reason={}",
+                state
+                    .current()
+                    .map(valid -> "that of revision " + valid.revision() + " is in effect")
+                    .orElse("no valid one is known, so reading it fails"),
+                prefix,
+                state.revision(),
+                reason));
   }
 
   private final class Following implements ViewListener {
@@ -407,13 +406,11 @@ public final class StoreConfig<T> implements ConfigView<T> {
   Optional<Revision> inEffect(ConfigHistory history) {
     Use<T> now = use;
     return valid()
-        .map(
-            valid ->
-                now == null
-                        || (!now.isBehind()
-                            && now.version().value().equals(valid.version().value()))
-                    ? history.versionOf(valid)
-                    : history.versionAt(now.version().revision()));
+        .map(valid ->
+            now == null
+                    || (!now.isBehind() && now.version().value().equals(valid.version().value()))
+                ? history.versionOf(valid)
+                : history.versionAt(now.version().revision()));
   }
 
   /** Begins a start of {@code application}. The view must have a valid version. */

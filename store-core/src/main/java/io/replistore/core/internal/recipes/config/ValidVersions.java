@@ -31,33 +31,28 @@ record ValidVersions(AsyncStore store, HistoryKeys keys) {
     Bytes name = KeptVersion.digest(valid.content());
     return keepAt(keys.valid().directory().concat(name), kept, rejected)
         // The configuration's own key is as well protected as its values.
-        .exceptionallyCompose(
-            failure ->
-                isDenial(failure) && !rejected.content().hasUnnamedValue()
-                    ? keepAt(keys.prefix(), kept, rejected)
-                    : CompletableFuture.failedFuture(failure))
-        .thenCompose(
-            done ->
-                delete(
-                    keys.unprotected().all(),
-                    UnprotectedCopies.differFrom(valid.content()),
-                    rejected));
+        .exceptionallyCompose(failure ->
+            isDenial(failure) && !rejected.content().hasUnnamedValue()
+                ? keepAt(keys.prefix(), kept, rejected)
+                : CompletableFuture.failedFuture(failure))
+        .thenCompose(done ->
+            delete(
+                keys.unprotected().all(), UnprotectedCopies.differFrom(valid.content()), rejected));
   }
 
   private CompletableFuture<Void> keepAt(Bytes key, KeptVersion kept, StoredValues rejected) {
     return store
         .kv()
         .get(key, o -> o.serializable())
-        .thenCompose(
-            found ->
-                found
-                        .find()
-                        .filter(old -> KeptVersion.standsInFor(old.value(), kept.rejectedDigest()))
-                        // LastValid would take puts of equal values for a gap in the history.
-                        .filter(old -> rejected.intermediatePuts(old.modRevision()).isEmpty())
-                        .isPresent()
-                    ? completedFuture(null)
-                    : commit(rejected, List.of(Op.put(key, kept.encode()))));
+        .thenCompose(found ->
+            found
+                    .find()
+                    .filter(old -> KeptVersion.standsInFor(old.value(), kept.rejectedDigest()))
+                    // LastValid would take puts of equal values for a gap in the history.
+                    .filter(old -> rejected.intermediatePuts(old.modRevision()).isEmpty())
+                    .isPresent()
+                ? completedFuture(null)
+                : commit(rejected, List.of(Op.put(key, kept.encode()))));
   }
 
   /**
@@ -76,15 +71,11 @@ record ValidVersions(AsyncStore store, HistoryKeys keys) {
     return store
         .kv()
         .range(range, o -> o.serializable())
-        .thenApply(
-            found ->
-                found.keyValues().stream().filter(entry -> isUnused.test(entry.key())).toList())
+        .thenApply(found ->
+            found.keyValues().stream().filter(entry -> isUnused.test(entry.key())).toList())
         .thenCompose(unused -> commit(now, deletions(unused, now)))
-        .exceptionallyCompose(
-            failure ->
-                isDenial(failure)
-                    ? completedFuture(null)
-                    : CompletableFuture.failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            isDenial(failure) ? completedFuture(null) : CompletableFuture.failedFuture(failure));
   }
 
   /** The operations that delete those of {@code stored} that do not stand in for {@code now}. */

@@ -200,9 +200,8 @@ record HealthProblems(
             Stream.of(self).filter(own -> alarms.contains(alarm)),
             others()
                 .filter(HealthProblems::hasCurrentReport)
-                .filter(
-                    one ->
-                        one.report().filter(report -> report.alarms().contains(alarm)).isPresent())
+                .filter(one ->
+                    one.report().filter(report -> report.alarms().contains(alarm)).isPresent())
                 .map(one -> one.member().id()))
         .toList();
   }

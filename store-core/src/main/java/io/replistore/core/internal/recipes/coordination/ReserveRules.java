@@ -153,11 +153,8 @@ public final class ReserveRules {
 
     private List<Op> guarded(List<Op> ops, Revision modified) {
       return ops.stream()
-          .map(
-              op ->
-                  op instanceof Op.Nested nested
-                      ? Op.nested(guarded(nested.request(), modified))
-                      : op)
+          .map(op ->
+              op instanceof Op.Nested nested ? Op.nested(guarded(nested.request(), modified)) : op)
           .toList();
     }
   }

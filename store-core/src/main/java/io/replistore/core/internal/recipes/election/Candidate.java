@@ -152,12 +152,11 @@ final class Candidate implements Candidacy, RecipeLoop.Recipe {
   }
 
   private void postIfCurrent(Acquisition taken, Runnable event) {
-    loop.post(
-        () -> {
-          if (taken == place) {
-            event.run();
-          }
-        });
+    loop.post(() -> {
+      if (taken == place) {
+        event.run();
+      }
+    });
   }
 
   private void onWorking() {
@@ -179,14 +178,13 @@ final class Candidate implements Candidacy, RecipeLoop.Recipe {
                     RecipeName.of(held.key()),
                     won.token()));
     leadership = won;
-    call(
-        () -> {
-          // A win just before close is not reported: the work would start only to be stopped.
-          if (!isClosed) {
-            isNotifiedElected = true;
-            notifyElected(won);
-          }
-        });
+    call(() -> {
+      // A win just before close is not reported: the work would start only to be stopped.
+      if (!isClosed) {
+        isNotifiedElected = true;
+        notifyElected(won);
+      }
+    });
     won.onLost((LossListener & NeverBlocks) reason -> loop.post(() -> onLost(won, reason)));
   }
 
@@ -208,14 +206,13 @@ final class Candidate implements Candidacy, RecipeLoop.Recipe {
 
   private void revoke(LossReason reason) {
     leadership = null;
-    call(
-        () -> {
-          if (isNotifiedElected) {
-            isNotifiedElected = false;
-            listenerStatus.onWorking();
-            listener.onRevoked(reason);
-          }
-        });
+    call(() -> {
+      if (isNotifiedElected) {
+        isNotifiedElected = false;
+        listenerStatus.onWorking();
+        listener.onRevoked(reason);
+      }
+    });
   }
 
   /** Called on the application's thread. Blocks for the release, unless it follows a hand-over. */
@@ -263,12 +260,11 @@ final class Candidate implements Candidacy, RecipeLoop.Recipe {
 
   @Override
   public void onRejected(StoreException cause) {
-    call(
-        () -> {
-          if (!isClosed) {
-            listener.onJoinRejected(cause);
-          }
-        });
+    call(() -> {
+      if (!isClosed) {
+        listener.onJoinRejected(cause);
+      }
+    });
   }
 
   @Override

@@ -82,13 +82,12 @@ public record EphemeralKeys(RecipeStore store, EphemeralContext context) {
         .kv()
         .get(key)
         .find()
-        .map(
-            old ->
-                context.mayBeAbandoned(old.lease())
-                    && (isStarting
-                        || context.precedesOpen().test(old.createRevision().value())
-                        || old.value().equals(value))
-                    && !OwnerProbe.awaitRenewals(store, old.lease(), context.ticker()))
+        .map(old ->
+            context.mayBeAbandoned(old.lease())
+                && (isStarting
+                    || context.precedesOpen().test(old.createRevision().value())
+                    || old.value().equals(value))
+                && !OwnerProbe.awaitRenewals(store, old.lease(), context.ticker()))
         .orElse(true);
   }
 

@@ -170,11 +170,10 @@ final class Reconciler implements RecipeLoop.Recipe {
     loop.await(admitted, turn -> {}, this::onFailure);
     context
         .attempts()
-        .submit(
-            () -> {
-              admitted.complete(true);
-              return over;
-            });
+        .submit(() -> {
+          admitted.complete(true);
+          return over;
+        });
   }
 
   private void endAttempt() {
@@ -240,14 +239,13 @@ final class Reconciler implements RecipeLoop.Recipe {
     long sentNanos = context.ticker().nanos();
     loop.await(
         Futures.of(() -> store.async().leases().timeToLive(lease))
-            .thenApply(
-                status ->
-                    new OwnerProbe.Sample(
-                        lease,
-                        store.status().term(),
-                        status.remaining(),
-                        sentNanos,
-                        context.ticker().nanos())),
+            .thenApply(status ->
+                new OwnerProbe.Sample(
+                    lease,
+                    store.status().term(),
+                    status.remaining(),
+                    sentNanos,
+                    context.ticker().nanos())),
         seen -> {
           if (probe.isRenewed(seen)) {
             owner.onTaken();

@@ -72,11 +72,10 @@ public record StoredJob(
     requests.sort(Comparator.comparingLong(RerunRequest::revision));
     long since = origin.map(stored -> stored.modRevision().value()).orElse(0L);
     Map<Integer, JobRecord> records = new TreeMap<>();
-    written.forEach(
-        (partition, stored) ->
-            JobRecord.decode(stored.value())
-                .filter(record -> stored.modRevision().value() >= since)
-                .ifPresent(record -> records.put(partition, record)));
+    written.forEach((partition, stored) ->
+        JobRecord.decode(stored.value())
+            .filter(record -> stored.modRevision().value() >= since)
+            .ifPresent(record -> records.put(partition, record)));
     Optional<JobRecord> inherited = origin.map(KeyValue::value).flatMap(JobRecord::decode);
     int count =
         Stream.concat(records.values().stream(), inherited.stream())
@@ -159,11 +158,10 @@ public record StoredJob(
   /** Those that cover no failure any more. */
   public List<Dismissal> obsoleteDismissals() {
     return dismissals.stream()
-        .filter(
-            dismissal ->
-                records.values().stream()
-                    .flatMap(record -> record.failures().series().stream())
-                    .allMatch(series -> series.within(dismissal.from(), dismissal.to()).isEmpty()))
+        .filter(dismissal ->
+            records.values().stream()
+                .flatMap(record -> record.failures().series().stream())
+                .allMatch(series -> series.within(dismissal.from(), dismissal.to()).isEmpty()))
         .toList();
   }
 

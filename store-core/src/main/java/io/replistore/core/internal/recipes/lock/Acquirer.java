@@ -68,12 +68,11 @@ final class Acquirer {
         .session()
         .context()
         .async()
-        .step(
-            () ->
-                store
-                    .async()
-                    .kv()
-                    .range(acquisition.predecessors().range(), inspection(deadline, store)))
+        .step(() ->
+            store
+                .async()
+                .kv()
+                .range(acquisition.predecessors().range(), inspection(deadline, store)))
         .thenApply(queue -> timedOut(acquisition, deadline, what, queue));
   }
 

@@ -112,9 +112,8 @@ public final class Acquisition implements SessionLease.Dependent, Waiters.Waiter
   }
 
   void enter(RequestTimeouts timing) {
-    enter(
-        (request, then) ->
-            session.send(request, o -> timing.next().map(o::timeout).orElse(o), then));
+    enter((request, then) ->
+        session.send(request, o -> timing.next().map(o::timeout).orElse(o), then));
   }
 
   /** Like {@link #enter()}, but blocks until it is known whether the place was taken. */

@@ -100,18 +100,17 @@ final class AsyncAcquirer<T> {
       Function<Optional<Acquisition>, T> handle) {
     CompletableFuture<Optional<Acquisition>> delivered = new CompletableFuture<>();
     CompletableFuture<?> unused =
-        delivered.whenComplete(
-            (place, failure) -> {
-              if (failure != null) {
-                result.completeExceptionally(failure);
-              } else if (place.isEmpty() || result.accepts(() -> request(call, handle))) {
-                T value = handle.apply(place);
-                offered = value;
-                result.complete(value);
-              } else {
-                place.get().discard();
-              }
-            });
+        delivered.whenComplete((place, failure) -> {
+          if (failure != null) {
+            result.completeExceptionally(failure);
+          } else if (place.isEmpty() || result.accepts(() -> request(call, handle))) {
+            T value = handle.apply(place);
+            offered = value;
+            result.complete(value);
+          } else {
+            place.get().discard();
+          }
+        });
     calls().deliver(calls().admit(call), Function.identity(), delivered);
   }
 
@@ -138,12 +137,11 @@ final class AsyncAcquirer<T> {
   private CompletableFuture<Optional<Acquisition>> held(Acquisition place, Deadline deadline) {
     return place
         .outcome()
-        .thenCompose(
-            isHeld ->
-                isHeld
-                    ? CompletableFuture.completedFuture(Optional.of(place))
-                    : Acquirer.timeoutAsync(place, deadline, what)
-                        .thenCompose(CompletableFuture::failedFuture));
+        .thenCompose(isHeld ->
+            isHeld
+                ? CompletableFuture.completedFuture(Optional.of(place))
+                : Acquirer.timeoutAsync(place, deadline, what)
+                    .thenCompose(CompletableFuture::failedFuture));
   }
 
   private CompletableFuture<Optional<Acquisition>> enterOnce(
@@ -151,11 +149,10 @@ final class AsyncAcquirer<T> {
     CompletableFuture<Optional<BoundSession>> ready =
         calls()
             .step(mayBeFree)
-            .thenCompose(
-                isWorthIt ->
-                    isWorthIt
-                        ? sessions.next().thenApply(Optional::of)
-                        : CompletableFuture.completedFuture(Optional.empty()));
+            .thenCompose(isWorthIt ->
+                isWorthIt
+                    ? sessions.next().thenApply(Optional::of)
+                    : CompletableFuture.completedFuture(Optional.empty()));
     Deadline now = Deadline.after(Duration.ZERO, sessions.context().ticker());
     return CallOrder.of(sessions)
         .inTurn(
@@ -181,14 +178,13 @@ final class AsyncAcquirer<T> {
       return next;
     }
     return BlockingWaits.within(next, deadline, sessions.store(), sessions.context().ticker())
-        .exceptionallyCompose(
-            failure ->
-                Futures.cause(failure) instanceof UnavailableException cause
-                        && RequestFailures.hasNoResponse(cause)
-                        && !deadline.isOver()
-                        && !result.isOver()
-                    ? session(deadline)
-                    : CompletableFuture.failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            Futures.cause(failure) instanceof UnavailableException cause
+                    && RequestFailures.hasNoResponse(cause)
+                    && !deadline.isOver()
+                    && !result.isOver()
+                ? session(deadline)
+                : CompletableFuture.failedFuture(failure));
   }
 
   @SuppressWarnings("ReferenceEquality") // only that very object can release the place
@@ -199,17 +195,15 @@ final class AsyncAcquirer<T> {
     Acquisition place = newPlace.apply(session);
     Acquisition unused =
         calls()
-            .step(
-                () -> {
-                  place.enter(timing);
-                  return place;
-                });
-    result.onOutcome(
-        (value, failure) -> {
-          if (value == null || value != offered) {
-            place.discard();
-          }
-        });
+            .step(() -> {
+              place.enter(timing);
+              return place;
+            });
+    result.onOutcome((value, failure) -> {
+      if (value == null || value != offered) {
+        place.discard();
+      }
+    });
     return place;
   }
 }

@@ -114,15 +114,14 @@ record CallOrder(SessionSource sessions, CallOrder.Lines lines) {
     lines.add(key, new Call(share, ready, turn, sent));
     CompletableFuture<?> unused = sent.whenComplete((value, failure) -> lines.advance(key));
     unused =
-        ready.whenComplete(
-            (value, failure) -> {
-              lines.advance(key);
-              if (failure != null) {
-                turn.complete(true);
-              } else if (!turn.isDone()) {
-                overtakeAfter(deadline, turn);
-              }
-            });
+        ready.whenComplete((value, failure) -> {
+          lines.advance(key);
+          if (failure != null) {
+            turn.complete(true);
+          } else if (!turn.isDone()) {
+            overtakeAfter(deadline, turn);
+          }
+        });
     return sent;
   }
 

@@ -147,11 +147,10 @@ public final class QueueSemaphore implements FencedSemaphore {
     sessions.checkPermitted(operation);
     AsyncKeyValueStore kv = sessions.store().async().kv();
     return kv.get(legacyPermits, o -> timed(o, timing).serializable())
-        .thenCompose(
-            local ->
-                mismatch(local).isPresent()
-                    ? kv.get(legacyPermits, o -> timed(o, timing)).thenAccept(this::checkLegacy)
-                    : CompletableFuture.completedFuture(null));
+        .thenCompose(local ->
+            mismatch(local).isPresent()
+                ? kv.get(legacyPermits, o -> timed(o, timing)).thenAccept(this::checkLegacy)
+                : CompletableFuture.completedFuture(null));
   }
 
   private static GetOptions timed(GetOptions options, RequestTimeouts timing) {

@@ -207,10 +207,8 @@ final class Additions {
       overdue = waiting.stream().filter(one -> one.isOverdue).toList();
       waiting.removeIf(one -> one.isOverdue);
     }
-    overdue.forEach(
-        one ->
-            one.result.completeExceptionally(
-                new DeadlineExceededException(context.requestTimeout())));
+    overdue.forEach(one ->
+        one.result.completeExceptionally(new DeadlineExceededException(context.requestTimeout())));
   }
 
   /** Reads the counter for the waiting additions, or ends if there are none. */
@@ -229,14 +227,13 @@ final class Additions {
         context
             .async()
             .step(cell::readAsync)
-            .whenComplete(
-                (seen, failure) -> {
-                  if (failure == null) {
-                    write(seen);
-                  } else {
-                    fail(takeCovered(), failure);
-                  }
-                });
+            .whenComplete((seen, failure) -> {
+              if (failure == null) {
+                write(seen);
+              } else {
+                fail(takeCovered(), failure);
+              }
+            });
   }
 
   private List<Addition> takeCovered() {
@@ -258,18 +255,17 @@ final class Additions {
     long sentNanos = context.ticker().nanos();
     CompletableFuture<?> unused =
         cell.replaceAsync(seen, batch.get(batch.size() - 1).sum, context)
-            .whenComplete(
-                (outcome, failure) -> {
-                  if (failure != null) {
-                    fail(batch, failure);
-                  } else if (outcome.done()) {
-                    batch.forEach(
-                        one -> one.result.complete(new CounterValue(one.sum, outcome.revision())));
-                    resume(seen, outcome, context.ticker().nanos() - sentNanos);
-                  } else {
-                    retry(batch, outcome.now().orElseThrow());
-                  }
-                });
+            .whenComplete((outcome, failure) -> {
+              if (failure != null) {
+                fail(batch, failure);
+              } else if (outcome.done()) {
+                batch.forEach(
+                    one -> one.result.complete(new CounterValue(one.sum, outcome.revision())));
+                resume(seen, outcome, context.ticker().nanos() - sentNanos);
+              } else {
+                retry(batch, outcome.now().orElseThrow());
+              }
+            });
   }
 
   /**
@@ -326,9 +322,8 @@ final class Additions {
         }
       }
     }
-    exhausted.forEach(
-        one ->
-            one.result.completeExceptionally(new ContendedException(cell.recipe(), ATTEMPTS_MAX)));
+    exhausted.forEach(one ->
+        one.result.completeExceptionally(new ContendedException(cell.recipe(), ATTEMPTS_MAX)));
     next(() -> write(now));
   }
 

@@ -35,10 +35,9 @@ record NextChange(RecipeStore store, Bytes key, Ticker ticker) {
 
   private static boolean follows(Seen seen, KeyValue now) {
     return seen.entry()
-        .filter(
-            then ->
-                then.createRevision().equals(now.createRevision())
-                    && then.version() + 1 == now.version())
+        .filter(then ->
+            then.createRevision().equals(now.createRevision())
+                && then.version() + 1 == now.version())
         .isPresent();
   }
 

@@ -152,13 +152,11 @@ final class NumberCell {
     AsyncCalls calls = context.async();
     return Futures.of(() -> calls.step(() -> store.async().txn(change)))
         .thenApply(result -> outcome(result, next))
-        .exceptionallyCompose(
-            failure ->
-                Futures.cause(failure) instanceof IndeterminateException lost
-                    ? CompletableFuture.supplyAsync(
-                        () -> calls.step(() -> find(seen, change, next, lost)),
-                        context::runBlocking)
-                    : CompletableFuture.failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            Futures.cause(failure) instanceof IndeterminateException lost
+                ? CompletableFuture.supplyAsync(
+                    () -> calls.step(() -> find(seen, change, next, lost)), context::runBlocking)
+                : CompletableFuture.failedFuture(failure));
   }
 
   private TxnRequest change(Seen seen, MarkedNumber next) {

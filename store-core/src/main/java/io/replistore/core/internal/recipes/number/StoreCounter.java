@@ -119,21 +119,19 @@ public final class StoreCounter implements SharedCounter {
       throw new ContendedException(cell.recipe(), conflicts);
     }
     return cell.replaceAsync(seen, update, sessions.context())
-        .thenCompose(
-            outcome ->
-                outcome.done()
-                    ? CompletableFuture.completedFuture(new CounterSwap(true, value(outcome)))
-                    : swapAsync(outcome.now().orElseThrow(), isExpected, update, conflicts + 1));
+        .thenCompose(outcome ->
+            outcome.done()
+                ? CompletableFuture.completedFuture(new CounterSwap(true, value(outcome)))
+                : swapAsync(outcome.now().orElseThrow(), isExpected, update, conflicts + 1));
   }
 
   private <T> CompletableFuture<T> writeAsync(
       String operation, Supplier<CompletableFuture<T>> steps) {
     return async()
-        .start(
-            () -> {
-              sessions.checkPermitted(operation);
-              return async().asOneTxn(steps);
-            });
+        .start(() -> {
+          sessions.checkPermitted(operation);
+          return async().asOneTxn(steps);
+        });
   }
 
   private AsyncCalls async() {

@@ -160,16 +160,15 @@ final class ListenerCalls {
     CompletableFuture<Void> before =
         Objects.requireNonNullElse(last.put(partition, returned), DONE);
     CompletableFuture<?> unused =
-        before.thenRun(
-            () ->
-                execute(
-                    new Call(
-                        isAssignment,
-                        () -> {
-                          run(partition, call);
-                          last.remove(partition, returned);
-                          returned.complete(null);
-                        })));
+        before.thenRun(() ->
+            execute(
+                new Call(
+                    isAssignment,
+                    () -> {
+                      run(partition, call);
+                      last.remove(partition, returned);
+                      returned.complete(null);
+                    })));
   }
 
   private void run(int partition, Consumer<PartitionListener> call) {

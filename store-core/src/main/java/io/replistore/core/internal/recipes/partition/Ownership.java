@@ -142,17 +142,16 @@ final class Ownership implements HeldPartition {
       }
     } finally {
       CompletionStage<?> unused =
-          done.whenComplete(
-              (result, failure) -> {
-                if (failure != null) {
-                  log.warn(
-                      "a hand-over has failed; releasing the partition group={} partition={}",
-                      MessageText.quoted(name()),
-                      number,
-                      failure);
-                }
-                end(session.lossReason().orElse(null));
-              });
+          done.whenComplete((result, failure) -> {
+            if (failure != null) {
+              log.warn(
+                  "a hand-over has failed; releasing the partition group={} partition={}",
+                  MessageText.quoted(name()),
+                  number,
+                  failure);
+            }
+            end(session.lossReason().orElse(null));
+          });
     }
   }
 

@@ -297,11 +297,10 @@ final class Participant implements Participation, RecipeLoop.Recipe, SessionLeas
     Ticker.Timer timeout =
         sessions.context().ticker().schedule(context.handOverTimeout(), () -> left.complete(null));
     CompletableFuture<?> unused =
-        returned.thenRun(
-            () -> {
-              timeout.cancel();
-              left.complete(null);
-            });
+        returned.thenRun(() -> {
+          timeout.cancel();
+          left.complete(null);
+        });
   }
 
   @Override

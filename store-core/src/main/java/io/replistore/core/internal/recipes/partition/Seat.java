@@ -120,12 +120,11 @@ final class Seat {
       }
     }
     List<Ownership> claimed = new ArrayList<>();
-    stored.forEach(
-        (partition, token) -> {
-          if (!owned.containsKey(partition)) {
-            claimed.add(new Ownership(context, session, partition, token));
-          }
-        });
+    stored.forEach((partition, token) -> {
+      if (!owned.containsKey(partition)) {
+        claimed.add(new Ownership(context, session, partition, token));
+      }
+    });
     claimed.forEach(one -> owned.put(one.number(), one));
     int quota = isMember && !isLeaving ? group.quotaOf(name) : 0;
     owned.values().stream()

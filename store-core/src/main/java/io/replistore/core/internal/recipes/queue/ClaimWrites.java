@@ -86,12 +86,11 @@ final class ClaimWrites implements RecipeLoop.Recipe {
 
   /** Does not block. Ignores a second write for the same claim. */
   void add(Write write) {
-    loop.post(
-        () -> {
-          if (pending.add(write.claim().value())) {
-            send(write);
-          }
-        });
+    loop.post(() -> {
+      if (pending.add(write.claim().value())) {
+        send(write);
+      }
+    });
   }
 
   private void send(Write write) {

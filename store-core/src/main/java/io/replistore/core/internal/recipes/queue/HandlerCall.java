@@ -152,9 +152,8 @@ final class HandlerCall implements LossListener, NeverBlocks {
     try {
       return options
           .outage()
-          .map(
-              isOutage ->
-                  chainOf(cause).stream().anyMatch(isOutage) ? Failure.OUTAGE : Failure.ITEM)
+          .map(isOutage ->
+              chainOf(cause).stream().anyMatch(isOutage) ? Failure.OUTAGE : Failure.ITEM)
           .orElse(Failure.UNKNOWN);
     } catch (Throwable e) {
       log.warn(

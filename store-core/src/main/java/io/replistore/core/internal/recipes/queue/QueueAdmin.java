@@ -71,14 +71,13 @@ public record QueueAdmin(AdminScope scope, QueueKind kind) {
         page,
         (id, claim) ->
             valueOf(keys.item(id))
-                .map(
-                    state ->
-                        new ClaimedItem(
-                            id,
-                            Claimer.instanceIn(claim.value()),
-                            claim.lease(),
-                            scope.ageOf(claim.createRevision()),
-                            Deliveries.of(state).count())));
+                .map(state ->
+                    new ClaimedItem(
+                        id,
+                        Claimer.instanceIn(claim.value()),
+                        claim.lease(),
+                        scope.ageOf(claim.createRevision()),
+                        Deliveries.of(state).count())));
   }
 
   public Page<DeadItem> deadLetters(String queue, PageOptions page) {
@@ -90,13 +89,12 @@ public record QueueAdmin(AdminScope scope, QueueKind kind) {
         page,
         (id, item) ->
             valueOf(dead.value(id))
-                .map(
-                    value ->
-                        new DeadItem(
-                            id,
-                            Deliveries.of(item.value()).deadLetter(),
-                            value.slice(0, Math.min(value.length(), DeadItem.VALUE_BYTES_MAX)),
-                            value.length())));
+                .map(value ->
+                    new DeadItem(
+                        id,
+                        Deliveries.of(item.value()).deadLetter(),
+                        value.slice(0, Math.min(value.length(), DeadItem.VALUE_BYTES_MAX)),
+                        value.length())));
   }
 
   /** Empty if the item was completed since it was listed. */

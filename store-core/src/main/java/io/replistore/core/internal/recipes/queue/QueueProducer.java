@@ -75,14 +75,13 @@ final class QueueProducer {
     return counter
         .latest()
         .filter(count -> count.isLasting(sizeMax))
-        .flatMap(
-            count ->
-                queue
-                    .store()
-                    .kv()
-                    .get(keys.added())
-                    .find()
-                    .flatMap(added -> count.advancedTo(added, sizeMax)))
+        .flatMap(count ->
+            queue
+                .store()
+                .kv()
+                .get(keys.added())
+                .find()
+                .flatMap(added -> count.advancedTo(added, sizeMax)))
         .map(count -> count.freshGuard(keys.added(), sizeMax))
         .orElseGet(() -> freshGuard(counter));
   }

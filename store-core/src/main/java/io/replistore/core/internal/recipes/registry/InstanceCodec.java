@@ -35,11 +35,10 @@ record InstanceCodec(InstanceKeys keys) {
     ByteBuffer buffer = ByteBuffer.allocate(length).put(VERSION);
     put(buffer, address);
     buffer.putShort((short) metadata.size());
-    metadata.forEach(
-        (name, value) -> {
-          put(buffer, name);
-          put(buffer, value);
-        });
+    metadata.forEach((name, value) -> {
+      put(buffer, name);
+      put(buffer, value);
+    });
     return Bytes.copyOf(buffer.flip());
   }
 

@@ -36,11 +36,10 @@ public record AsyncCalls(
 
   /** The future of {@code call}, or a failed one if it throws or is not admitted. */
   public <T> CompletableFuture<T> admit(Supplier<CompletableFuture<T>> call) {
-    return Futures.of(
-        () -> {
-          admission.run();
-          return call.get();
-        });
+    return Futures.of(() -> {
+      admission.run();
+      return call.get();
+    });
   }
 
   /**

@@ -131,10 +131,8 @@ public final class BoundSession implements SessionSource {
       BiConsumer<@Nullable TxnResult, @Nullable StoreException> then) {
     CompletableFuture<?> unused =
         Futures.of(() -> store.async().txn(request, options))
-            .whenComplete(
-                (response, failure) ->
-                    then.accept(
-                        response, failure == null ? null : failure(Futures.cause(failure))));
+            .whenComplete((response, failure) ->
+                then.accept(response, failure == null ? null : failure(Futures.cause(failure))));
   }
 
   /**

@@ -116,17 +116,15 @@ public final class RecipeLoop {
       CompletableFuture<T> future, Consumer<T> onResult, Consumer<StoreException> onFailure) {
     isWaiting = true;
     CompletableFuture<?> unused =
-        future.whenComplete(
-            (result, failure) ->
-                post(
-                    () -> {
-                      isWaiting = false;
-                      if (failure == null) {
-                        onResult.accept(result);
-                      } else {
-                        onFailure.accept(classify(Futures.cause(failure)));
-                      }
-                    }));
+        future.whenComplete((result, failure) ->
+            post(() -> {
+              isWaiting = false;
+              if (failure == null) {
+                onResult.accept(result);
+              } else {
+                onFailure.accept(classify(Futures.cause(failure)));
+              }
+            }));
   }
 
   /** An OutOfMemoryError or a bug does not mean that the store has failed, so it is retried. */

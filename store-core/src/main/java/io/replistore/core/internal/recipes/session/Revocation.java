@@ -28,16 +28,14 @@ record Revocation(AsyncStore store, LeaseId lease) {
   CompletableFuture<Void> send() {
     return Futures.of(() -> store.leases().revoke(lease))
         .thenAccept(revoked -> {})
-        .exceptionallyCompose(
-            failure ->
-                Futures.cause(failure) instanceof NotPermittedException
-                    ? deleteOwnKeys()
-                    : CompletableFuture.failedFuture(failure))
-        .exceptionallyCompose(
-            failure ->
-                Futures.cause(failure) instanceof LeaseNotFoundException
-                    ? CompletableFuture.completedFuture(null)
-                    : CompletableFuture.failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            Futures.cause(failure) instanceof NotPermittedException
+                ? deleteOwnKeys()
+                : CompletableFuture.failedFuture(failure))
+        .exceptionallyCompose(failure ->
+            Futures.cause(failure) instanceof LeaseNotFoundException
+                ? CompletableFuture.completedFuture(null)
+                : CompletableFuture.failedFuture(failure));
   }
 
   private CompletableFuture<Void> deleteOwnKeys() {
@@ -53,10 +51,9 @@ record Revocation(AsyncStore store, LeaseId lease) {
     for (int from = 0; from < keys.size(); from += DELETIONS_MAX) {
       List<Bytes> batch = keys.subList(from, Math.min(keys.size(), from + DELETIONS_MAX));
       done =
-          done.thenCompose(
-              previous ->
-                  CompletableFuture.allOf(
-                      batch.stream().map(this::delete).toArray(CompletableFuture<?>[]::new)));
+          done.thenCompose(previous ->
+              CompletableFuture.allOf(
+                  batch.stream().map(this::delete).toArray(CompletableFuture<?>[]::new)));
     }
     return done;
   }

@@ -150,9 +150,8 @@ final class Revocations {
         pending
             .revocation
             .send()
-            .whenComplete(
-                (done, failure) ->
-                    onOutcome(pending, failure == null ? null : Futures.cause(failure)));
+            .whenComplete((done, failure) ->
+                onOutcome(pending, failure == null ? null : Futures.cause(failure)));
   }
 
   private void onOutcome(Pending pending, @Nullable Throwable failure) {

@@ -61,33 +61,30 @@ final class SessionGrants {
     Grant grant =
         new Grant(LeaseId.of(ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE)), ttl);
     return Futures.of(() -> requests.grant.apply(grant))
-        .whenComplete(
-            (lease, failure) -> {
-              if (failure != null && Futures.cause(failure) instanceof IndeterminateException) {
-                addIndeterminate(grant);
-              }
-            });
+        .whenComplete((lease, failure) -> {
+          if (failure != null && Futures.cause(failure) instanceof IndeterminateException) {
+            addIndeterminate(grant);
+          }
+        });
   }
 
   private CompletableFuture<Lease> retry(Requests requests, Grant grant) {
     return Futures.of(() -> requests.grant.apply(grant))
-        .exceptionallyCompose(
-            failure ->
-                // An earlier attempt was applied at an unknown time, so the TTL must start again.
-                Futures.cause(failure) instanceof LeaseExistsException
-                    ? requests.keepAlive.apply(grant.id)
-                    : CompletableFuture.failedFuture(failure))
-        .exceptionallyCompose(
-            failure -> {
-              Throwable cause = Futures.cause(failure);
-              if (cause instanceof LeaseNotFoundException) {
-                return grantNew(requests, grant.ttl); // It expired between the two requests.
-              }
-              if (RequestFailures.isRetryable(cause)) {
-                addIndeterminate(grant);
-              }
-              return CompletableFuture.failedFuture(failure);
-            });
+        .exceptionallyCompose(failure ->
+            // An earlier attempt was applied at an unknown time, so the TTL must start again.
+            Futures.cause(failure) instanceof LeaseExistsException
+                ? requests.keepAlive.apply(grant.id)
+                : CompletableFuture.failedFuture(failure))
+        .exceptionallyCompose(failure -> {
+          Throwable cause = Futures.cause(failure);
+          if (cause instanceof LeaseNotFoundException) {
+            return grantNew(requests, grant.ttl); // It expired between the two requests.
+          }
+          if (RequestFailures.isRetryable(cause)) {
+            addIndeterminate(grant);
+          }
+          return CompletableFuture.failedFuture(failure);
+        });
   }
 
   private synchronized Optional<Grant> takeIndeterminate(Duration ttl) {

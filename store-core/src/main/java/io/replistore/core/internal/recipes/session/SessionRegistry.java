@@ -185,14 +185,13 @@ public final class SessionRegistry implements AutoCloseable {
         grants
             .grant(reserve.leases(), defaults.ttl())
             .thenApply(lease -> keep(reserve, lease, sentNanos, defaults))
-            .whenComplete(
-                (lease, failure) -> {
-                  if (failure == null) {
-                    promise.complete(lease);
-                  } else {
-                    promise.completeExceptionally(notOpened(failure));
-                  }
-                });
+            .whenComplete((lease, failure) -> {
+              if (failure == null) {
+                promise.complete(lease);
+              } else {
+                promise.completeExceptionally(notOpened(failure));
+              }
+            });
   }
 
   /** Opens a dedicated session for {@code store}, on the caller's thread. */
@@ -213,13 +212,12 @@ public final class SessionRegistry implements AutoCloseable {
     long sentNanos = context.ticker().nanos();
     return grants
         .grant(store.async().leases(), options.ttl())
-        .handle(
-            (lease, failure) -> {
-              if (failure != null) {
-                throw notOpened(failure);
-              }
-              return new BoundSession(keep(store.async(), lease, sentNanos, options), store, this);
-            });
+        .handle((lease, failure) -> {
+          if (failure != null) {
+            throw notOpened(failure);
+          }
+          return new BoundSession(keep(store.async(), lease, sentNanos, options), store, this);
+        });
   }
 
   /** After an unknown outcome there may be a lease, but it has no keys: retrying is safe. */

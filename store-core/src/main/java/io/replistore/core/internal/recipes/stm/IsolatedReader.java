@@ -51,12 +51,11 @@ final class IsolatedReader {
 
   private UnaryOperator<GetOptions> options() {
     return newest
-        .<UnaryOperator<GetOptions>>map(
-            base ->
-                o ->
-                    o.serializable()
-                        .notOlderThan(base.revision()) // the revision may come from another member
-                        .atRevision(base.revision()))
+        .<UnaryOperator<GetOptions>>map(base ->
+            o ->
+                o.serializable()
+                    .notOlderThan(base.revision()) // the revision may come from another member
+                    .atRevision(base.revision()))
         .orElse(UnaryOperator.identity());
   }
 

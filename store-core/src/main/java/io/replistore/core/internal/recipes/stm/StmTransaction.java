@@ -162,11 +162,10 @@ final class StmTransaction implements StmContext {
     if (isolation == Isolation.READ_COMMITTED) {
       return compares;
     }
-    read.forEach(
-        (key, entry) ->
-            compares.add(
-                Compare.modRevision(key)
-                    .isEqualTo(entry.map(KeyValue::modRevision).orElse(Revision.ZERO))));
+    read.forEach((key, entry) ->
+        compares.add(
+            Compare.modRevision(key)
+                .isEqualTo(entry.map(KeyValue::modRevision).orElse(Revision.ZERO))));
     if (isolation == Isolation.SERIALIZABLE_SNAPSHOT && !read.isEmpty()) {
       Revision base = reader.newest().orElseThrow().revision();
       writes.keySet().stream()

@@ -79,11 +79,10 @@ public final class RangeView implements LiveView {
 
   @SuppressWarnings("GuardedBy") // change runs the function with the lock held
   void onListed(TreeSnapshot listed) {
-    change(
-        now -> {
-          listedEpoch = context.epoch().getAsLong();
-          return now.listed(listed);
-        });
+    change(now -> {
+      listedEpoch = context.epoch().getAsLong();
+      return now.listed(listed);
+    });
     ready.complete(listed);
   }
 
@@ -201,10 +200,9 @@ public final class RangeView implements LiveView {
         first.isDone()
             ? first
             : first.whenCompleteAsync((listed, failure) -> {}, context.callbacks());
-    return reported.exceptionally(
-        failure -> {
-          throw asStoreException(failure).copy();
-        });
+    return reported.exceptionally(failure -> {
+      throw asStoreException(failure).copy();
+    });
   }
 
   @Override

@@ -96,10 +96,9 @@ public record BackupCatalog(String name, List<ArchiveFiles> clusters, List<Unrea
         candidates.stream()
             .filter(one -> candidates.stream().allMatch(it -> it.equals(one) || succeeds(one, it)))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new AmbiguousBackupException(
-                        name, candidates.stream().map(ArchiveFiles::summary).toList()));
+            .orElseThrow(() ->
+                new AmbiguousBackupException(
+                    name, candidates.stream().map(ArchiveFiles::summary).toList()));
     for (Unreadable file : unreadable) {
       if (file.failure() instanceof StorageException
           && file.name().time().isBefore(last.summary().first())) {

@@ -68,17 +68,16 @@ public final class EventReader {
    * @throws CompactedException if {@code from} is below the compact revision
    */
   public Page read(EventSelection selection, long from, int eventsMax) {
-    return store.read(
-        view -> {
-          checkReadable(view, from);
-          return selection.range().isSingle()
-              ? readVersions(
-                  view,
-                  selection,
-                  versions(view, selection.range().start(), from, eventsMax),
-                  eventsMax)
-              : readRange(view, selection, from, eventsMax);
-        });
+    return store.read(view -> {
+      checkReadable(view, from);
+      return selection.range().isSingle()
+          ? readVersions(
+              view,
+              selection,
+              versions(view, selection.range().start(), from, eventsMax),
+              eventsMax)
+          : readRange(view, selection, from, eventsMax);
+    });
   }
 
   private Page readRange(ReadView view, EventSelection selection, long from, int eventsMax) {

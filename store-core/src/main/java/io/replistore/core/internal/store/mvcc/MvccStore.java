@@ -288,11 +288,10 @@ public final class MvccStore implements AutoCloseable {
 
   /** Called after the commit of a batch that has written undo records. */
   void dropUndoRecords() {
-    locked(
-        () -> {
-          PartialBatchRollback.settleLeases(storage, revision(), counts::onStep);
-          published.publish(meta());
-        });
+    locked(() -> {
+      PartialBatchRollback.settleLeases(storage, revision(), counts::onStep);
+      published.publish(meta());
+    });
   }
 
   /** Called once the parts are committed or abandoned. */
@@ -322,12 +321,11 @@ public final class MvccStore implements AutoCloseable {
   }
 
   private void changeMeta(UnaryOperator<StoreMeta> change) {
-    locked(
-        () -> {
-          StoreMeta meta = change.apply(meta());
-          putMeta(META_KEY, meta.encode());
-          published.publish(meta);
-        });
+    locked(() -> {
+      StoreMeta meta = change.apply(meta());
+      putMeta(META_KEY, meta.encode());
+      published.publish(meta);
+    });
   }
 
   private void putMeta(byte[] key, byte[] value) {
@@ -401,12 +399,11 @@ public final class MvccStore implements AutoCloseable {
    * may go back, and the listener is not notified.
    */
   public void replaceStorage(OrderedStorage next) {
-    replaceContent(
-        () -> {
-          OrderedStorage old = storage;
-          storage = next;
-          old.close();
-        });
+    replaceContent(() -> {
+      OrderedStorage old = storage;
+      storage = next;
+      old.close();
+    });
   }
 
   private void replaceContent(Runnable replacement) {

@@ -147,16 +147,15 @@ final class PendingChanges {
    * evicted from the single-key caches when they were deleted.
    */
   void updateCaches(ReadCache readCache, WriteCache writeCache, RangeCache rangeCache) {
-    latest.forEach(
-        (key, entry) -> {
-          if (entry.isPresent()) {
-            readCache.update(key, entry.get());
-            writeCache.put(key, entry.get());
-          } else {
-            readCache.remove(key, revision);
-            writeCache.putAbsent(key, revision);
-          }
-        });
+    latest.forEach((key, entry) -> {
+      if (entry.isPresent()) {
+        readCache.update(key, entry.get());
+        writeCache.put(key, entry.get());
+      } else {
+        readCache.remove(key, revision);
+        writeCache.putAbsent(key, revision);
+      }
+    });
     rangeCache.update(sequence, revision);
   }
 }

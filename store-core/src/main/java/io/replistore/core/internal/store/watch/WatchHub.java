@@ -239,11 +239,10 @@ public final class WatchHub implements AutoCloseable {
    * {@link #releaseHeld}, and so are watchers registered meanwhile. Any thread; does not block.
    */
   public void invalidate() {
-    lock.runAsStore(
-        () -> {
-          registry.holdAll();
-          registry.endHeld(watcher -> watcher.isIn(lanes.own()));
-        });
+    lock.runAsStore(() -> {
+      registry.holdAll();
+      registry.endHeld(watcher -> watcher.isIn(lanes.own()));
+    });
     lanes.dispatch();
   }
 
@@ -257,13 +256,12 @@ public final class WatchHub implements AutoCloseable {
    */
   public boolean releaseHeld(boolean isSameHistory, BooleanSupplier resume) {
     AtomicBoolean isResumed = new AtomicBoolean();
-    lock.runAsStore(
-        () -> {
-          if (resume.getAsBoolean()) {
-            isResumed.set(true);
-            registry.release(isSameHistory);
-          }
-        });
+    lock.runAsStore(() -> {
+      if (resume.getAsBoolean()) {
+        isResumed.set(true);
+        registry.release(isSameHistory);
+      }
+    });
     lanes.dispatch();
     return isResumed.get();
   }
@@ -302,13 +300,12 @@ public final class WatchHub implements AutoCloseable {
   }
 
   private void endAll(StoreException reason, Supplier<Closed> last) {
-    lock.runAsStore(
-        () -> {
-          if (ended == null) {
-            ended = reason;
-          }
-          registry.endAll(last);
-        });
+    lock.runAsStore(() -> {
+      if (ended == null) {
+        ended = reason;
+      }
+      registry.endAll(last);
+    });
     lanes.dispatch();
   }
 

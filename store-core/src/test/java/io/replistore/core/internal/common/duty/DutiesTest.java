@@ -71,11 +71,10 @@ class DutiesTest {
 
   private List<String> lines(String start) {
     return events.stream()
-        .map(
-            e ->
-                e.getLevel()
-                    + " "
-                    + MessageFormatter.basicArrayFormat(e.getMessage(), e.getArgumentArray()))
+        .map(e ->
+            e.getLevel()
+                + " "
+                + MessageFormatter.basicArrayFormat(e.getMessage(), e.getArgumentArray()))
         .filter(line -> line.startsWith(start))
         .toList();
   }

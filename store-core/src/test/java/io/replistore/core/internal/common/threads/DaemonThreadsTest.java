@@ -39,11 +39,10 @@ class DaemonThreadsTest {
     ExecutorService pool = DaemonThreads.pool("pool-test", 8);
     CompletableFuture<Void> gate = new CompletableFuture<>();
     Future<Thread> slow =
-        pool.submit(
-            () -> {
-              gate.join();
-              return Thread.currentThread();
-            });
+        pool.submit(() -> {
+          gate.join();
+          return Thread.currentThread();
+        });
     Thread first = pool.submit(Thread::currentThread).get();
     awaitIdle(first);
     gate.complete(null);
@@ -143,11 +142,10 @@ class DaemonThreadsTest {
       for (int i = 0; i < 2; i++) {
         store
             .cluster()
-            .addListener(
-                (leader, term) -> {
-                  stuck.countDown();
-                  awaitQuietly(resume);
-                });
+            .addListener((leader, term) -> {
+              stuck.countDown();
+              awaitQuietly(resume);
+            });
       }
       stuck.await();
       for (int i = 0; i < DaemonThreads.TASKS_MAX; i++) {

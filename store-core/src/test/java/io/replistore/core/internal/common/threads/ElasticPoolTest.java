@@ -37,11 +37,10 @@ class ElasticPoolTest {
 
   private void block(int tasks) {
     for (int i = 0; i < tasks; i++) {
-      pool.execute(
-          () -> {
-            blocked.incrementAndGet();
-            awaitUninterruptibly(resume);
-          });
+      pool.execute(() -> {
+        blocked.incrementAndGet();
+        awaitUninterruptibly(resume);
+      });
     }
   }
 
@@ -59,11 +58,10 @@ class ElasticPoolTest {
 
   private void advanceUntil(BooleanSupplier isReached) {
     await()
-        .until(
-            () -> {
-              ticker.advance(POLL_INTERVAL);
-              return isReached.getAsBoolean();
-            });
+        .until(() -> {
+          ticker.advance(POLL_INTERVAL);
+          return isReached.getAsBoolean();
+        });
   }
 
   private boolean isInterruptedAfterACallThatWas() {
@@ -107,11 +105,10 @@ class ElasticPoolTest {
   void execute_threadCreationFails_runsOnAPoolThreadLater() {
     ThreadFactory own = pool.getThreadFactory();
     AtomicInteger failures = new AtomicInteger();
-    pool.setThreadFactory(
-        task -> {
-          failures.incrementAndGet();
-          throw new OutOfMemoryError("unable to create native thread");
-        });
+    pool.setThreadFactory(task -> {
+      failures.incrementAndGet();
+      throw new OutOfMemoryError("unable to create native thread");
+    });
     CompletableFuture<Boolean> ran = CompletableFuture.supplyAsync(pool::isInside, pool);
     ticker.advance(POLL_INTERVAL);
     assertThat(ran).isNotDone();
@@ -129,15 +126,13 @@ class ElasticPoolTest {
     CountDownLatch checked = new CountDownLatch(1);
     ElasticPool late = new ElasticPool("late-test", 1, new CheckedAt(checked), () -> {});
     ThreadFactory own = late.getThreadFactory();
-    late.setThreadFactory(
-        task -> {
-          Runnable worker = own.newThread(task);
-          return new Thread(
-              () -> {
-                awaitUninterruptibly(checked);
-                worker.run();
-              });
-        });
+    late.setThreadFactory(task -> {
+      Runnable worker = own.newThread(task);
+      return new Thread(() -> {
+        awaitUninterruptibly(checked);
+        worker.run();
+      });
+    });
     CompletableFuture<Void> ran = CompletableFuture.runAsync(() -> {}, late);
 
     late.close(Deadline.inRealTime(Duration.ofSeconds(30)));
@@ -198,10 +193,9 @@ class ElasticPoolTest {
     block(2);
     await().until(() -> blocked.get() == 2);
     CompletableFuture<Void> ran = CompletableFuture.runAsync(() -> {}, pool);
-    pool.setThreadFactory(
-        task -> {
-          throw new OutOfMemoryError("unable to create native thread");
-        });
+    pool.setThreadFactory(task -> {
+      throw new OutOfMemoryError("unable to create native thread");
+    });
     ticker.advance(Duration.ofSeconds(1));
     assertThat(ran).isNotDone();
 
@@ -214,13 +208,12 @@ class ElasticPoolTest {
   void execute_threadsAreBusyWithManyShortCalls_runsOnAnother() {
     AtomicBoolean isOver = new AtomicBoolean();
     for (int i = 0; i < 2; i++) {
-      pool.execute(
-          () -> {
-            blocked.incrementAndGet();
-            while (!isOver.get()) {
-              CallTracker.begin(this);
-            }
-          });
+      pool.execute(() -> {
+        blocked.incrementAndGet();
+        while (!isOver.get()) {
+          CallTracker.begin(this);
+        }
+      });
     }
     await().until(() -> blocked.get() == 2);
     CompletableFuture<Void> ran = CompletableFuture.runAsync(() -> {}, pool);
@@ -288,11 +281,10 @@ class ElasticPoolTest {
     long before = ticker.nanos();
     await()
         .pollDelay(Duration.ZERO)
-        .until(
-            () -> {
-              advanceWhileBusy(Duration.ofMillis(500));
-              return reports.stream().mapToInt(report -> 1 + report.others()).sum() >= calls;
-            });
+        .until(() -> {
+          advanceWhileBusy(Duration.ofMillis(500));
+          return reports.stream().mapToInt(report -> 1 + report.others()).sum() >= calls;
+        });
 
     long periods = 1 + (ticker.nanos() - before) / Duration.ofSeconds(5).toNanos();
     assertThat(reports.size()).isLessThanOrEqualTo((int) periods * ElasticPool.REPORTS_MAX);
@@ -309,13 +301,12 @@ class ElasticPoolTest {
   @Test
   void calls_manyShortOnesInOneTask_areNotReported() {
     AtomicInteger calls = new AtomicInteger();
-    pool.execute(
-        () -> {
-          while (resume.getCount() > 0) {
-            CallTracker.begin(this);
-            calls.incrementAndGet();
-          }
-        });
+    pool.execute(() -> {
+      while (resume.getCount() > 0) {
+        CallTracker.begin(this);
+        calls.incrementAndGet();
+      }
+    });
 
     for (int i = 0; i < 20; i++) {
       int before = calls.get();

@@ -17,11 +17,10 @@ class StoreThreadsTest {
 
     threads
         .dispatch()
-        .execute(
-            () -> {
-              threads.close();
-              interrupted.complete(Thread.currentThread().isInterrupted());
-            });
+        .execute(() -> {
+          threads.close();
+          interrupted.complete(Thread.currentThread().isInterrupted());
+        });
 
     assertThat(interrupted.get()).isFalse();
     assertThat(threads.dispatch().awaitTermination(2, TimeUnit.MINUTES)).isTrue();

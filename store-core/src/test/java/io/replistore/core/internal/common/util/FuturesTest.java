@@ -13,10 +13,9 @@ class FuturesTest {
   @Test
   void of_aCallThatThrows_returnsAFailedFuture() {
     CompletableFuture<?> thrown =
-        Futures.of(
-            () -> {
-              throw new IllegalStateException("at once");
-            });
+        Futures.of(() -> {
+          throw new IllegalStateException("at once");
+        });
 
     assertThat(thrown).isCompletedExceptionally();
   }

@@ -51,10 +51,9 @@ class HostNamesTest {
   @Test
   void resolve_unknownName_isReportedAsConfigured() {
     HostNames names =
-        names(
-            host -> {
-              throw new UnknownHostException(host);
-            });
+        names(host -> {
+          throw new UnknownHostException(host);
+        });
 
     assertThatThrownBy(() -> names.resolve("db.test")).hasMessage("db.test");
   }

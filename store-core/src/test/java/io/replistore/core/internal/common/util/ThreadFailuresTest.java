@@ -14,13 +14,12 @@ class ThreadFailuresTest {
 
   @Test
   void report_noMemoryToStop_retriesAndStopsOnce() {
-    failures.stopBy(
-        cause -> {
-          stops.add(cause);
-          if (stops.size() == 1) {
-            throw new OutOfMemoryError("again");
-          }
-        });
+    failures.stopBy(cause -> {
+      stops.add(cause);
+      if (stops.size() == 1) {
+        throw new OutOfMemoryError("again");
+      }
+    });
 
     failures.report(error);
     failures.report(new AssertionError("later"));

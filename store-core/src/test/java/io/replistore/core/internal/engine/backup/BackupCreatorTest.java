@@ -86,22 +86,20 @@ class BackupCreatorTest {
     target.resume.countDown();
     assertThatThrownBy(backup::join).hasCauseInstanceOf(StoreClosedException.class);
     await()
-        .until(
-            () ->
-                Thread.getAllStackTraces().keySet().stream()
-                    .noneMatch(thread -> thread.getName().equals("replistore-backup")));
+        .until(() ->
+            Thread.getAllStackTraces().keySet().stream()
+                .noneMatch(thread -> thread.getName().equals("replistore-backup")));
   }
 
   @Test
   void backup_whileKeysChange_isOfOneRevision_S10_3() {
     try (ReplicatedStore store = open(true)) {
       CompletableFuture<Void> changes =
-          CompletableFuture.runAsync(
-              () -> {
-                for (int i = 0; i < 2_000; i++) {
-                  store.kv().put("k" + i, "changed");
-                }
-              });
+          CompletableFuture.runAsync(() -> {
+            for (int i = 0; i < 2_000; i++) {
+              store.kv().put("k" + i, "changed");
+            }
+          });
       Path file = directory.resolve("backup");
       BackupResult result = store.maintenance().backup(file);
       changes.join();

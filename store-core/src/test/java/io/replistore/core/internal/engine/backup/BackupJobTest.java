@@ -471,10 +471,8 @@ class BackupJobTest {
       await().until(() -> begun.getCount() == 0);
     }
     await()
-        .until(
-            () ->
-                Thread.getAllStackTraces().keySet().stream()
-                    .noneMatch(
-                        thread -> thread.getName().startsWith("replistore-scheduled-backup")));
+        .until(() ->
+            Thread.getAllStackTraces().keySet().stream()
+                .noneMatch(thread -> thread.getName().startsWith("replistore-scheduled-backup")));
   }
 }

@@ -116,11 +116,10 @@ class SingleMemberClusterTest {
 
     store
         .cluster()
-        .addListener(
-            (leader, term) -> {
-              calls.incrementAndGet();
-              throw new AssertionError("thrown by the listener");
-            });
+        .addListener((leader, term) -> {
+          calls.incrementAndGet();
+          throw new AssertionError("thrown by the listener");
+        });
 
     assertThat(calls).hasValue(1);
   }

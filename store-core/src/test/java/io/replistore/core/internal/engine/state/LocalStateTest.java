@@ -94,11 +94,10 @@ class LocalStateTest {
     try (LocalState state = TestState.gatedBy(StoreLimits.DEFAULT, gate)) {
       AtomicInteger served = new AtomicInteger();
       Thread caller =
-          new Thread(
-              () -> {
-                state.serving().check();
-                served.incrementAndGet();
-              });
+          new Thread(() -> {
+            state.serving().check();
+            served.incrementAndGet();
+          });
       caller.start();
 
       arrived.await();

@@ -14,14 +14,13 @@ class ResponseBudgetTest {
 
   /** Reads entries of one step, and calls {@code meanwhile} before it returns. */
   private int read(int entries, Runnable meanwhile) {
-    return space.give(
-        meter -> {
-          for (int i = 0; i < entries; i++) {
-            meter.add(0, STEP);
-          }
-          meanwhile.run();
-          return entries;
-        });
+    return space.give(meter -> {
+      for (int i = 0; i < entries; i++) {
+        meter.add(0, STEP);
+      }
+      meanwhile.run();
+      return entries;
+    });
   }
 
   private int read(int entries) {
@@ -61,11 +60,10 @@ class ResponseBudgetTest {
   @Test
   void give_singleEntry_isAllowedAtAnySize() {
     int bytes = 50 * STEP;
-    space.give(
-        meter -> {
-          meter.add(0, bytes);
-          return bytes;
-        });
+    space.give(meter -> {
+      meter.add(0, bytes);
+      return bytes;
+    });
     assertThat(read(9)).isEqualTo(9);
   }
 }

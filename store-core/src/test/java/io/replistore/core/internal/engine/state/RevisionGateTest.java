@@ -28,9 +28,8 @@ class RevisionGateTest {
     }
     ticker.advance(SHORT);
     assertThat(shortly)
-        .allSatisfy(
-            over ->
-                assertThatThrownBy(over::join).hasCauseInstanceOf(DeadlineExceededException.class));
+        .allSatisfy(over ->
+            assertThatThrownBy(over::join).hasCauseInstanceOf(DeadlineExceededException.class));
     assertThat(longer).noneMatch(CompletableFuture::isDone);
 
     gate.reached(2);

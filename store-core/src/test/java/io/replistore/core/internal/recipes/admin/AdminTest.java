@@ -210,16 +210,14 @@ class AdminTest extends AdminContract {
     var unused =
         recipes()
             .election("planner")
-            .worker(
-                leadership -> {
-                  throw new IllegalStateException("hunter2");
-                });
-    await()
-        .until(
-            () -> {
-              ticker.advance(Duration.ofSeconds(1));
-              return admin.problems().toString().contains("planner");
+            .worker(leadership -> {
+              throw new IllegalStateException("hunter2");
             });
+    await()
+        .until(() -> {
+          ticker.advance(Duration.ofSeconds(1));
+          return admin.problems().toString().contains("planner");
+        });
 
     assertThat(admin.problems()).map(Problem::code).contains("RECIPE_BLOCKED");
     assertThat(admin.problems().toString()).doesNotContain("hunter2");

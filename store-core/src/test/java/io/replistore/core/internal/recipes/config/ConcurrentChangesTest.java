@@ -34,13 +34,12 @@ class ConcurrentChangesTest {
   /** Changes the configuration, with {@code meanwhile} between its first read and its commit. */
   private <T> ConfigVersion<T> change(
       ConfigView<T> config, Consumer<ConfigEdit> change, Runnable meanwhile) {
-    return config.change(
-        edit -> {
-          change.accept(edit);
-          if (edits.incrementAndGet() == 1) {
-            meanwhile.run();
-          }
-        });
+    return config.change(edit -> {
+      change.accept(edit);
+      if (edits.incrementAndGet() == 1) {
+        meanwhile.run();
+      }
+    });
   }
 
   @Test

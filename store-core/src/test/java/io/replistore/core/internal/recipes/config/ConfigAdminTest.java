@@ -150,10 +150,8 @@ class ConfigAdminTest {
     Revision good = put("rate", "7");
     ConfigView<Limits> view = open(store);
     put("rate", "8");
-    assertThatThrownBy(
-            () ->
-                IntStream.range(0, 50)
-                    .forEach(i -> store.kv().put("fill" + i, "x".repeat(1 << 20))))
+    assertThatThrownBy(() ->
+            IntStream.range(0, 50).forEach(i -> store.kv().put("fill" + i, "x".repeat(1 << 20))))
         .isInstanceOf(NoSpaceException.class);
     store.kv().delete(KeyRange.prefix(PREFIX));
     admin.revert(PREFIX, good);

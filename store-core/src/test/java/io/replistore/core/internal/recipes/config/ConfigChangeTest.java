@@ -91,10 +91,9 @@ class ConfigChangeTest {
   void change_worksInAFullStore() {
     ConfigView<Integer> view = open(20);
     for (int bytes : new int[] {1 << 20, 1 << 10, 0}) {
-      assertThatThrownBy(
-              () ->
-                  IntStream.range(0, 5_000)
-                      .forEach(i -> store.kv().put("fill" + bytes + "/" + i, "x".repeat(bytes))))
+      assertThatThrownBy(() ->
+              IntStream.range(0, 5_000)
+                  .forEach(i -> store.kv().put("fill" + bytes + "/" + i, "x".repeat(bytes))))
           .isInstanceOf(NoSpaceException.class);
     }
 
@@ -116,10 +115,9 @@ class ConfigChangeTest {
         .hasMessageNotContaining("hunter2");
     assertThatThrownBy(() -> admin.change(PREFIX, before.next(), edit -> edit.put("rate", "2")))
         .isInstanceOf(InvalidArgumentException.class);
-    assertThatThrownBy(
-            () ->
-                admin.change(
-                    PREFIX, before, edit -> edit.put("rate", "2").when(Compare.exists("/lock"))))
+    assertThatThrownBy(() ->
+            admin.change(
+                PREFIX, before, edit -> edit.put("rate", "2").when(Compare.exists("/lock"))))
         .isInstanceOf(GuardFailedException.class);
     assertThat(seen()).isEqualTo(before);
   }

@@ -253,15 +253,14 @@ public abstract class ConfigContract {
     ConfigView<Limits> config = on(store);
     List<Integer> seen = new ArrayList<>();
 
-    config.change(
-        edit -> {
-          int rate = edit.values().integer("rate", 0);
-          if (seen.isEmpty()) {
-            put("/config/rate", "8");
-          }
-          seen.add(rate);
-          edit.put("rate", Integer.toString(rate + 1));
-        });
+    config.change(edit -> {
+      int rate = edit.values().integer("rate", 0);
+      if (seen.isEmpty()) {
+        put("/config/rate", "8");
+      }
+      seen.add(rate);
+      edit.put("rate", Integer.toString(rate + 1));
+    });
 
     assertThat(seen).containsExactly(7, 8);
     assertThat(store.kv().get("/config/rate").utf8()).isEqualTo("9");
@@ -274,16 +273,14 @@ public abstract class ConfigContract {
     ConfigView<Limits> other = on(store);
     List<Integer> ceilings = new ArrayList<>();
 
-    assertThatThrownBy(
-            () ->
-                config.change(
-                    edit -> {
-                      ceilings.add(edit.values().integer("ceiling", 1_000));
-                      if (ceilings.size() == 1) {
-                        other.change(theirs -> theirs.delete("ceiling"));
-                      }
-                      edit.put("rate", "2000");
-                    }))
+    assertThatThrownBy(() ->
+            config.change(edit -> {
+              ceilings.add(edit.values().integer("ceiling", 1_000));
+              if (ceilings.size() == 1) {
+                other.change(theirs -> theirs.delete("ceiling"));
+              }
+              edit.put("rate", "2000");
+            }))
         .isInstanceOf(ConfigRejectedException.class);
 
     assertThat(ceilings).containsExactly(5_000, 1_000);
@@ -293,13 +290,11 @@ public abstract class ConfigContract {
   void change_concurrentWriteOnEveryAttempt_isAConflict() {
     ConfigView<Limits> config = on(store);
 
-    assertThatThrownBy(
-            () ->
-                config.change(
-                    edit -> {
-                      put("/config/mode", "theirs");
-                      edit.put("mode", "mine");
-                    }))
+    assertThatThrownBy(() ->
+            config.change(edit -> {
+              put("/config/mode", "theirs");
+              edit.put("mode", "mine");
+            }))
         .isInstanceOfSatisfying(
             ConflictException.class, e -> assertThat(e.attempts()).isEqualTo(20));
     assertThat(store.kv().get("/config/mode").utf8()).isEqualTo("theirs");
@@ -335,14 +330,12 @@ public abstract class ConfigContract {
         .isInstanceOf(InvalidArgumentException.class);
     assertThatThrownBy(() -> config.change(edit -> edit.put("", "1")))
         .isInstanceOf(EmptyKeyException.class);
-    assertThatThrownBy(
-            () ->
-                config.change(
-                    edit -> {
-                      for (int i = 0; i < 128; i++) {
-                        edit.put("extra" + i, "1");
-                      }
-                    }))
+    assertThatThrownBy(() ->
+            config.change(edit -> {
+              for (int i = 0; i < 128; i++) {
+                edit.put("extra" + i, "1");
+              }
+            }))
         .isInstanceOfSatisfying(
             LimitExceededException.class, e -> assertThat(e.limit()).isEqualTo("txnOpsMax"));
   }

@@ -104,10 +104,9 @@ class ConfigListenerTest implements ConfigListener<Limits> {
   @Test
   void listenerThatThrows_doesNotAffectOthers() {
     ConfigView<Limits> config = config();
-    config.addListener(
-        now -> {
-          throw new IllegalStateException("a listener's own");
-        });
+    config.addListener(now -> {
+      throw new IllegalStateException("a listener's own");
+    });
     config.addListener(this);
     store.kv().put("/config/rate", "7");
     store.kv().put("/config/rate", "8");

@@ -44,32 +44,30 @@ class ConfigSettingsTest {
   /** Name, type, default, value in effect, state and related name. */
   private List<String> settings(String prefix) {
     return admin.settings(prefix).stream()
-        .map(
-            one ->
-                String.join(
-                    "|",
-                    one.name(),
-                    one.type(),
-                    one.defaultValue().map(Bytes::utf8).orElse("-"),
-                    one.effectiveValue().map(Bytes::utf8).orElse("-"),
-                    one.state() + one.related().map(name -> " " + name).orElse("")))
+        .map(one ->
+            String.join(
+                "|",
+                one.name(),
+                one.type(),
+                one.defaultValue().map(Bytes::utf8).orElse("-"),
+                one.effectiveValue().map(Bytes::utf8).orElse("-"),
+                one.state() + one.related().map(name -> " " + name).orElse("")))
         .toList();
   }
 
   @Test
   void nothingStored_eachRequestIsListedWithItsDefault() {
     assertThat(settings("/c/")).isEmpty();
-    open(
-        values ->
-            List.of(
-                values.integer("a", 1),
-                values.number("b", 2),
-                values.flag("c", true),
-                values.duration("d", Duration.ofSeconds(90)),
-                values.find("e").isPresent() + values.text("e", "x"),
-                values.parse("f", Double::valueOf, 0.5),
-                values.get("g", Codec.utf8(), "y"),
-                values.find("h") + values.text("i", null)));
+    open(values ->
+        List.of(
+            values.integer("a", 1),
+            values.number("b", 2),
+            values.flag("c", true),
+            values.duration("d", Duration.ofSeconds(90)),
+            values.find("e").isPresent() + values.text("e", "x"),
+            values.parse("f", Double::valueOf, 0.5),
+            values.get("g", Codec.utf8(), "y"),
+            values.find("h") + values.text("i", null)));
 
     assertThat(settings("/c/"))
         .containsExactly(
@@ -150,11 +148,10 @@ class ConfigSettingsTest {
     String padding = "x".repeat(180);
     IntStream.range(0, 100).forEach(i -> store.kv().put("/c/user" + i + padding, ""));
     store.kv().put("/c/Customer_7" + padding, "");
-    open(
-        values ->
-            IntStream.range(0, 11_000)
-                .filter(i -> values.flag("customer-" + i + padding, false))
-                .sum());
+    open(values ->
+        IntStream.range(0, 11_000)
+            .filter(i -> values.flag("customer-" + i + padding, false))
+            .sum());
 
     assertThat(settings("/c/"))
         .hasSize(10_101)
@@ -177,14 +174,13 @@ class ConfigSettingsTest {
   @Test
   void valueThatTheReaderSkips_isNotInEffect() {
     store.kv().put("/c/rate", "fast");
-    open(
-        values -> {
-          try {
-            return values.integer("rate", 1);
-          } catch (InvalidArgumentException e) {
-            return 2;
-          }
-        });
+    open(values -> {
+      try {
+        return values.integer("rate", 1);
+      } catch (InvalidArgumentException e) {
+        return 2;
+      }
+    });
     assertThat(settings("/c/")).containsExactly("rate|int|1|-|UNKNOWN");
   }
 

@@ -228,13 +228,12 @@ class LastValidTest {
   @Test
   void newMember_replacesItsDefaultsWithTheCopy() {
     ConfigView<Limits> config =
-        openOnNewMember(
-            () -> {
-              open(store);
-              put("rate", "7");
-              put("rate", "0");
-              compact();
-            });
+        openOnNewMember(() -> {
+          open(store);
+          put("rate", "7");
+          put("rate", "0");
+          compact();
+        });
 
     assertThat(config.value().rate()).isEqualTo(7);
   }
@@ -242,12 +241,11 @@ class LastValidTest {
   @Test
   void newMember_withoutACopy_dropsItsDefaults() {
     ConfigView<Limits> config =
-        openOnNewMember(
-            () -> {
-              put("rate", "7");
-              put("rate", "0");
-              compact();
-            });
+        openOnNewMember(() -> {
+          put("rate", "7");
+          put("rate", "0");
+          compact();
+        });
 
     assertThatThrownBy(config::value).isInstanceOf(UnavailableException.class);
     assertThat(copies()).isEmpty();

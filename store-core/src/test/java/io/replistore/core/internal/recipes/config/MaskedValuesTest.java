@@ -39,16 +39,14 @@ class MaskedValuesTest {
         values -> values.get("url", Codec.utf8().as(URI::toString, URI::create), URI.create("db"))),
     WRONG_TYPE(values -> values.integer("url", 1)),
     OWN_CALL(values -> URI.create(values.text("url", "db"))),
-    ASSERTION(
-        values -> {
-          throw new AssertionError(values.text("url", ""));
-        }),
-    SUPPRESSED(
-        values -> {
-          RuntimeException failure = new IllegalStateException("no database");
-          failure.addSuppressed(new IOException(values.text("url", "")));
-          throw failure;
-        });
+    ASSERTION(values -> {
+      throw new AssertionError(values.text("url", ""));
+    }),
+    SUPPRESSED(values -> {
+      RuntimeException failure = new IllegalStateException("no database");
+      failure.addSuppressed(new IOException(values.text("url", "")));
+      throw failure;
+    });
 
     final ConfigReader<Object> reader;
 
@@ -87,10 +85,9 @@ class MaskedValuesTest {
             catchThrowable(view::value),
             catchThrowable(() -> view.change(edit -> edit.put("pool", "6"))),
             catchThrowable(() -> view.change(edit -> edit.put("url", "made-up-password 2"))),
-            catchThrowable(
-                () ->
-                    admin.change(
-                        "/db/", admin.values("/db/").revision(), edit -> edit.put("pool", "6"))));
+            catchThrowable(() ->
+                admin.change(
+                    "/db/", admin.values("/db/").revision(), edit -> edit.put("pool", "6"))));
 
     assertThat(failures.map(MaskedValuesTest::logged))
         .noneMatch(text -> text.contains("made-up-password"));
@@ -118,22 +115,19 @@ class MaskedValuesTest {
     return Stream.of(
         catchThrowable(view::value),
         catchThrowable(() -> view.change(edit -> edit.put("pool", "6"))),
-        catchThrowable(
-            () ->
-                admin.change(
-                    "/db/", admin.values("/db/").revision(), edit -> edit.put("pool", "6"))));
+        catchThrowable(() ->
+            admin.change("/db/", admin.values("/db/").revision(), edit -> edit.put("pool", "6"))));
   }
 
   @ParameterizedTest
   @MethodSource("causes")
   void messageOfTheStore_isMasked_whateverTheReaderThrows(Throwable cause) {
     ConfigView<Object> view =
-        view(
-            values -> {
-              throw cause instanceof RuntimeException unchecked
-                  ? unchecked
-                  : new CompletionException(cause);
-            });
+        view(values -> {
+          throw cause instanceof RuntimeException unchecked
+              ? unchecked
+              : new CompletionException(cause);
+        });
 
     assertThat(failures(view).map(Throwable::getMessage))
         .noneMatch(text -> text.contains("made-up-password"));
@@ -143,19 +137,17 @@ class MaskedValuesTest {
   @MethodSource("causes")
   void nestedCause_keepsItsClass(Throwable cause) {
     ConfigView<Object> view =
-        view(
-            values -> {
-              throw new IllegalStateException(URL, cause);
-            });
+        view(values -> {
+          throw new IllegalStateException(URL, cause);
+        });
 
     assertThat(view.rejected().orElseThrow().cause())
         .hasMessageNotContaining("made-up-password")
         .hasCauseExactlyInstanceOf(cause.getClass());
     assertThat(failures(view))
-        .allSatisfy(
-            failure ->
-                assertThat(Stream.iterate(failure, Objects::nonNull, Throwable::getCause))
-                    .anyMatch(one -> one.getClass() == cause.getClass()));
+        .allSatisfy(failure ->
+            assertThat(Stream.iterate(failure, Objects::nonNull, Throwable::getCause))
+                .anyMatch(one -> one.getClass() == cause.getClass()));
   }
 
   @Test
@@ -179,9 +171,10 @@ class MaskedValuesTest {
     RuntimeException own = new IllegalArgumentException(URL) {};
 
     assertThat(
-            view(values -> {
-                  throw own;
-                })
+            view(
+                    values -> {
+                      throw own;
+                    })
                 .rejected()
                 .orElseThrow()
                 .cause())

@@ -118,15 +118,14 @@ class ElectionModelTest {
 
     private void depose() {
       Optional<Leader> leader = store.coordination().election("e").leader();
-      leader.ifPresent(
-          found ->
-              store
-                  .kv()
-                  .range(KeyRange.prefix("/coordination/election/e/"), o -> o)
-                  .keyValues()
-                  .stream()
-                  .filter(key -> key.createRevision().value() == found.token().value())
-                  .forEach(key -> store.kv().delete(key.key())));
+      leader.ifPresent(found ->
+          store
+              .kv()
+              .range(KeyRange.prefix("/coordination/election/e/"), o -> o)
+              .keyValues()
+              .stream()
+              .filter(key -> key.createRevision().value() == found.token().value())
+              .forEach(key -> store.kv().delete(key.key())));
     }
 
     private void check() {

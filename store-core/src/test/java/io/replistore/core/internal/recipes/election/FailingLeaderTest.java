@@ -46,11 +46,10 @@ class FailingLeaderTest {
   }
 
   private void advanceUntil(BooleanSupplier condition) {
-    eventually(
-        () -> {
-          clock.advance(Duration.ofMillis(500));
-          return condition.getAsBoolean();
-        });
+    eventually(() -> {
+      clock.advance(Duration.ofMillis(500));
+      return condition.getAsBoolean();
+    });
   }
 
   @Test

@@ -112,13 +112,8 @@ class JobAdminTest {
 
   private List<String> series() {
     return admin.jobs(o -> o).items().get(0).failures().stream()
-        .map(
-            runs ->
-                runs.first().getEpochSecond()
-                    + "-"
-                    + runs.last().getEpochSecond()
-                    + "x"
-                    + runs.count())
+        .map(runs ->
+            runs.first().getEpochSecond() + "-" + runs.last().getEpochSecond() + "x" + runs.count())
         .toList();
   }
 

@@ -24,11 +24,10 @@ public abstract class JobContract extends RecipeContract {
   private final List<String> calls = new CopyOnWriteArrayList<>();
 
   private void until(BooleanSupplier condition) {
-    eventually(
-        () -> {
-          letPass(Duration.ofMillis(50));
-          return condition.getAsBoolean();
-        });
+    eventually(() -> {
+      letPass(Duration.ofMillis(50));
+      return condition.getAsBoolean();
+    });
   }
 
   private JobHandler writing(String instance) {

@@ -215,12 +215,11 @@ public abstract class KeySpaceContract {
     store
         .coordination()
         .stm()
-        .run(
-            tx -> {
-              assertThat(tx.get(names, 5L)).isEqualTo(Optional.of("apple"));
-              tx.put(stock, "apple", tx.get(stock, "apple").orElseThrow() + 9);
-              tx.delete(names, 5L);
-            });
+        .run(tx -> {
+          assertThat(tx.get(names, 5L)).isEqualTo(Optional.of("apple"));
+          tx.put(stock, "apple", tx.get(stock, "apple").orElseThrow() + 9);
+          tx.delete(names, 5L);
+        });
 
     assertThat(stock.get("apple").orElseThrow().value()).isEqualTo(9);
     assertThat(names.get(5L)).isEmpty();

@@ -41,14 +41,12 @@ class AsyncLockThreadsTest {
     HeldLock first = lock.lock(LONG);
     List<CompletableFuture<String>> threads =
         IntStream.range(0, 500)
-            .mapToObj(
-                i ->
-                    lock.lockAsync(LONG)
-                        .thenCompose(
-                            held -> {
-                              String thread = Thread.currentThread().getName();
-                              return held.closeAsync().thenApply(released -> thread);
-                            }))
+            .mapToObj(i ->
+                lock.lockAsync(LONG)
+                    .thenCompose(held -> {
+                      String thread = Thread.currentThread().getName();
+                      return held.closeAsync().thenApply(released -> thread);
+                    }))
             .toList();
     eventually(() -> keys() == 501);
 

@@ -241,10 +241,9 @@ class AdditionsTest {
         new ArrayList<>(List.of(counter.addAndGetAsync(1)));
     onHash.add(() -> results.add(counter.addAndGetAsync(2)));
     onHash.addAll(Collections.nCopies(100, () -> {}));
-    onHash.add(
-        () -> {
-          throw new IllegalStateException("spinning");
-        });
+    onHash.add(() -> {
+      throw new IllegalStateException("spinning");
+    });
 
     respond();
     respond();

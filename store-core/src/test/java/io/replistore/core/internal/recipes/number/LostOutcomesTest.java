@@ -95,11 +95,10 @@ class LostOutcomesTest {
     LossyStore lossy =
         new LossyStore(
             fixture.store,
-            new AfterFirst(
-                () -> {
-                  other.incrementAndGet();
-                  other.incrementAndGet();
-                }));
+            new AfterFirst(() -> {
+              other.incrementAndGet();
+              other.incrementAndGet();
+            }));
     NumberCell cell = new NumberCell(RecipeStores.of(lossy.view()), Bytes.utf8(KEY), fixture.clock);
 
     NumberCell.Outcome outcome = cell.replace(cell.read(), 100);
@@ -172,13 +171,11 @@ class LostOutcomesTest {
     fixture.next(Fate.REQUEST_LOST);
     SharedCounter interrupted = fixture.recipes.counter("c");
 
-    assertThatThrownBy(
-            () ->
-                interrupted.updateAndGet(
-                    value -> {
-                      Thread.currentThread().interrupt();
-                      return value + 1;
-                    }))
+    assertThatThrownBy(() ->
+            interrupted.updateAndGet(value -> {
+              Thread.currentThread().interrupt();
+              return value + 1;
+            }))
         .isInstanceOf(IndeterminateException.class);
     assertThat(Thread.interrupted()).isTrue();
     assertThat(other.get().value()).isEqualTo(1);

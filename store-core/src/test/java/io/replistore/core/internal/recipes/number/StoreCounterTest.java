@@ -67,12 +67,10 @@ class StoreCounterTest {
   void update_throws_nothingIsChanged() {
     counter.addAndGet(5);
 
-    assertThatThrownBy(
-            () ->
-                counter.updateAndGet(
-                    value -> {
-                      throw new IllegalStateException("no");
-                    }))
+    assertThatThrownBy(() ->
+            counter.updateAndGet(value -> {
+              throw new IllegalStateException("no");
+            }))
         .hasMessage("no");
     assertThat(counter.get().value()).isEqualTo(5);
   }
@@ -101,14 +99,12 @@ class StoreCounterTest {
 
   @Test
   void update_conflictAndInterrupted_givesUpAtOnce() {
-    assertThatThrownBy(
-            () ->
-                counter.updateAndGet(
-                    value -> {
-                      whileAnotherAdds(value);
-                      Thread.currentThread().interrupt();
-                      return value + 1_000;
-                    }))
+    assertThatThrownBy(() ->
+            counter.updateAndGet(value -> {
+              whileAnotherAdds(value);
+              Thread.currentThread().interrupt();
+              return value + 1_000;
+            }))
         .isExactlyInstanceOf(UnavailableException.class);
     assertThat(Thread.interrupted()).isTrue();
     assertThat(counter.get().value()).isEqualTo(1);

@@ -34,10 +34,9 @@ public abstract class PartitionContract extends RecipeContract {
 
   @AfterEach
   void withdrawAll() {
-    joined.forEach(
-        one -> {
-          var unused = one.withdraw();
-        });
+    joined.forEach(one -> {
+      var unused = one.withdraw();
+    });
   }
 
   private PartitionGroup group(int count) {
@@ -58,11 +57,10 @@ public abstract class PartitionContract extends RecipeContract {
   }
 
   private void eventuallyOverTime(Callable<Boolean> condition) {
-    eventually(
-        () -> {
-          letPass(Duration.ofMillis(50));
-          return condition.call();
-        });
+    eventually(() -> {
+      letPass(Duration.ofMillis(50));
+      return condition.call();
+    });
   }
 
   @Test

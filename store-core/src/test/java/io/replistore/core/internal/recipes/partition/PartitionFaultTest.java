@@ -175,11 +175,10 @@ class PartitionFaultTest extends ScriptedFixture {
     CompletableFuture<Void> handOver = new CompletableFuture<>();
     a.handOver = partition -> handOver;
     Attempt<?> closing =
-        Attempt.of(
-            () -> {
-              group.join("a", a).close();
-              return group.owners();
-            });
+        Attempt.of(() -> {
+          group.join("a", a).close();
+          return group.owners();
+        });
     closing.awaitWaiting();
     handOver.complete(null);
     assertThat(closing.value()).isEqualTo(Map.of());

@@ -34,10 +34,9 @@ class PartitionLimitsTest {
 
   private static void fill(ReplicatedStore store) {
     for (int bytes : new int[] {50_000, 10}) {
-      assertThatThrownBy(
-              () ->
-                  IntStream.range(0, 10_000)
-                      .forEach(i -> store.kv().put("/fill/" + i, "v".repeat(bytes))))
+      assertThatThrownBy(() ->
+              IntStream.range(0, 10_000)
+                  .forEach(i -> store.kv().put("/fill/" + i, "v".repeat(bytes))))
           .isInstanceOf(NoSpaceException.class);
     }
   }
@@ -45,11 +44,10 @@ class PartitionLimitsTest {
   @Test
   void fullStore_rejectsJoinsButStillRebalances() {
     try (ReplicatedStore store =
-        InMemoryStore.create(
-            o ->
-                o.ticker(ticker)
-                    .autoCompaction(AutoCompaction.off())
-                    .limits(StoreLimits.builder().quotaBytes(1 << 20).build()))) {
+        InMemoryStore.create(o ->
+            o.ticker(ticker)
+                .autoCompaction(AutoCompaction.off())
+                .limits(StoreLimits.builder().quotaBytes(1 << 20).build()))) {
       PartitionGroup group = store.coordination().partitions("g", 4);
       Participation first = group.join("a", a);
       var unused = group.join("b", b);
@@ -71,11 +69,10 @@ class PartitionLimitsTest {
   @Test
   void close_duringABackoff_doesNotWaitForIt() {
     try (ReplicatedStore store =
-        InMemoryStore.create(
-            o ->
-                o.ticker(ticker)
-                    .autoCompaction(AutoCompaction.off())
-                    .limits(StoreLimits.builder().quotaBytes(1 << 20).build()))) {
+        InMemoryStore.create(o ->
+            o.ticker(ticker)
+                .autoCompaction(AutoCompaction.off())
+                .limits(StoreLimits.builder().quotaBytes(1 << 20).build()))) {
       PartitionGroup group = store.coordination().openSession().partitions("g", 4);
       fill(store);
       Participation rejected = group.join("a", a);
@@ -203,9 +200,8 @@ class PartitionLimitsTest {
       PartitionGroup group = store.coordination().partitions("g", 2 * ElasticPool.BLOCKED_MAX);
       try {
         Participation joined = group.join("a", a, o -> o.handOverTimeout(Duration.ofHours(1)));
-        RecipeContract.eventually(
-            () ->
-                group.owners().size() == group.count() && blocked.get() >= ElasticPool.BLOCKED_MAX);
+        RecipeContract.eventually(() ->
+            group.owners().size() == group.count() && blocked.get() >= ElasticPool.BLOCKED_MAX);
         AtomicInteger events = new AtomicInteger();
         var unusedWatch =
             store.watch().prefix("other", signal -> events.addAndGet(signal.events().size()));

@@ -64,15 +64,14 @@ class FailingWorkerTest extends WorkerFixture {
   void newItemsFailSlowly_onlyOneThreadTakesThem_untilOneSucceeds() {
     AtomicBoolean isFirst = new AtomicBoolean(true);
     CountDownLatch together = new CountDownLatch(2);
-    startProbingWithThreeThreads(
-        claim -> {
-          if (isFirst.getAndSet(false)) {
-            gate.join();
-          } else {
-            together.countDown();
-            together.await();
-          }
-        });
+    startProbingWithThreeThreads(claim -> {
+      if (isFirst.getAndSet(false)) {
+        gate.join();
+      } else {
+        together.countDown();
+        together.await();
+      }
+    });
 
     gate.complete(true);
 
@@ -201,10 +200,9 @@ class FailingWorkerTest extends WorkerFixture {
     start(
         2,
         o ->
-            o.outage(
-                e -> {
-                  throw new UnsupportedOperationException("a bug of the application");
-                }),
+            o.outage(e -> {
+              throw new UnsupportedOperationException("a bug of the application");
+            }),
         FailingWorkerTest::rejectBad);
 
     advanceUntil(() -> registry.blocked().describe().contains("with an outage"));
@@ -217,13 +215,12 @@ class FailingWorkerTest extends WorkerFixture {
     add("bad");
     start(2, o -> o.outage(e -> true), FailingWorkerTest::rejectBad);
 
-    advanceUntil(
-        () -> {
-          if (queue.size() < 2) {
-            add("good");
-          }
-          return queue.deadLetters().size() == 1;
-        });
+    advanceUntil(() -> {
+      if (queue.size() < 2) {
+        add("good");
+      }
+      return queue.deadLetters().size() == 1;
+    });
 
     assertThat(deadLetter().deliveries()).as("the first is forgiven").isGreaterThan(2);
   }
@@ -251,12 +248,11 @@ class FailingWorkerTest extends WorkerFixture {
     add("held", "bad0", "bad1", "bad2");
     assertThat(queue.consumer().poll()).isPresent();
     start(5, o -> o.backoff(SECOND, SECOND), FailingWorkerTest::rejectBad);
-    eventually(
-        () ->
-            begun.size() == 3
-                && keys("queue/work/claim").size() == 1
-                && Thread.getAllStackTraces().values().stream()
-                    .anyMatch(WorkerFixture::waitsForAnItem));
+    eventually(() ->
+        begun.size() == 3
+            && keys("queue/work/claim").size() == 1
+            && Thread.getAllStackTraces().values().stream()
+                .anyMatch(WorkerFixture::waitsForAnItem));
 
     clock.advance(SECOND);
 

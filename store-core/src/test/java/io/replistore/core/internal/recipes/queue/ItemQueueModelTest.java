@@ -176,11 +176,10 @@ class ItemQueueModelTest {
   }
 
   private void releaseAll(Client client) {
-    client.claims.forEach(
-        claim -> {
-          claim.release();
-          perhaps.add(Item.of(claim));
-        });
+    client.claims.forEach(claim -> {
+      claim.release();
+      perhaps.add(Item.of(claim));
+    });
     client.claims.clear();
   }
 

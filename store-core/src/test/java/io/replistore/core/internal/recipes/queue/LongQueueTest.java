@@ -105,14 +105,13 @@ class LongQueueTest extends QueueFixture {
       assertThat(reader.poll()).isPresent();
     }
     AtomicReference<Attempt<Boolean>> waiting = new AtomicReference<>();
-    whileReading.set(
-        () -> {
-          Revision added = queue.add("new");
-          state.awaitBriefly(added);
-          waiting.set(Attempt.of(() -> state.awaitRevision(added, TIMEOUT, () -> {})));
-          waiting.get().awaitWaiting();
-          assertThat(waiting.get().isWaiting()).isTrue();
-        });
+    whileReading.set(() -> {
+      Revision added = queue.add("new");
+      state.awaitBriefly(added);
+      waiting.set(Attempt.of(() -> state.awaitRevision(added, TIMEOUT, () -> {})));
+      waiting.get().awaitWaiting();
+      assertThat(waiting.get().isWaiting()).isTrue();
+    });
 
     assertThat(reader.poll()).isPresent();
 
@@ -122,11 +121,10 @@ class LongQueueTest extends QueueFixture {
   /** The queue in a process that runs {@code whileReading} when it reads the queue. */
   private QueueStorage observed(AtomicReference<Runnable> whileReading) {
     ReplicatedStore part =
-        reading(
-            stream -> {
-              whileReading.getAndSet(() -> {}).run();
-              return stream;
-            });
+        reading(stream -> {
+          whileReading.getAndSet(() -> {}).run();
+          return stream;
+        });
     return storageOver(part, ItemOrder.FIFO);
   }
 

@@ -232,13 +232,12 @@ class QueueConsumerTest extends QueueFixture {
             signal ->
                 signal
                     .events()
-                    .forEach(
-                        event -> {
-                          queue.add("b");
-                          store.kv().delete(KeyRange.prefix("/coordination/queue/q/claim/"));
-                          queue.add("c");
-                          store.kv().compact(store.status().revision());
-                        }));
+                    .forEach(event -> {
+                      queue.add("b");
+                      store.kv().delete(KeyRange.prefix("/coordination/queue/q/claim/"));
+                      queue.add("c");
+                      store.kv().compact(store.status().revision());
+                    }));
     store.kv().put("go", "now");
 
     assertThat(consumer.poll().orElseThrow().utf8()).isEqualTo("a");

@@ -52,11 +52,10 @@ abstract class QueueFixture {
 
     Taking(QueueConsumer from) {
       waiter =
-          Attempt.of(
-              () -> {
-                claim = from.take(TIMEOUT).orElse(null);
-                return claim != null;
-              });
+          Attempt.of(() -> {
+            claim = from.take(TIMEOUT).orElse(null);
+            return claim != null;
+          });
     }
 
     CompletableFuture<Boolean> result() {

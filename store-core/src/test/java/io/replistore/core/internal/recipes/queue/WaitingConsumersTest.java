@@ -139,11 +139,10 @@ class WaitingConsumersTest {
             signal ->
                 signal
                     .events()
-                    .forEach(
-                        event -> {
-                          waiting.forEach(one -> queue.add("item"));
-                          store.kv().compact(store.status().revision());
-                        }));
+                    .forEach(event -> {
+                      waiting.forEach(one -> queue.add("item"));
+                      store.kv().compact(store.status().revision());
+                    }));
     store.kv().put("go", "now");
 
     assertThat(waiting).allSatisfy(one -> assertThat(one.claim().utf8()).isEqualTo("item"));

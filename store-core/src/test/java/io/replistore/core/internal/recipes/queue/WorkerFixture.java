@@ -64,14 +64,13 @@ abstract class WorkerFixture extends ScriptedFixture {
   }
 
   void advanceUntil(Callable<Boolean> condition) {
-    eventually(
-        () -> {
-          boolean isMet = condition.call();
-          if (!isMet) {
-            clock.advance(BACKOFF);
-          }
-          return isMet;
-        });
+    eventually(() -> {
+      boolean isMet = condition.call();
+      if (!isMet) {
+        clock.advance(BACKOFF);
+      }
+      return isMet;
+    });
   }
 
   void awaitIdle() {
@@ -79,20 +78,18 @@ abstract class WorkerFixture extends ScriptedFixture {
   }
 
   void awaitIdle(int places) {
-    eventually(
-        () ->
-            keys("queue/work/line").size() == places
-                && keys("queue/work/claim").isEmpty()
-                && Thread.getAllStackTraces().values().stream()
-                    .anyMatch(WorkerFixture::waitsForAnItem));
+    eventually(() ->
+        keys("queue/work/line").size() == places
+            && keys("queue/work/claim").isEmpty()
+            && Thread.getAllStackTraces().values().stream()
+                .anyMatch(WorkerFixture::waitsForAnItem));
   }
 
   static boolean waitsForAnItem(StackTraceElement[] stack) {
     return Stream.of(stack)
-        .anyMatch(
-            frame ->
-                frame.getMethodName().equals("sleep")
-                    && frame.getClassName().equals(QueueState.class.getName()));
+        .anyMatch(frame ->
+            frame.getMethodName().equals("sleep")
+                && frame.getClassName().equals(QueueState.class.getName()));
   }
 
   /** A worker's first write is its place in the line. */

@@ -267,11 +267,10 @@ class WorkerTest extends WorkerFixture {
     script.reject("txn.commit", new NoLeaderException());
     AtomicLong left = new AtomicLong();
     Thread closing =
-        new Thread(
-            () -> {
-              worker.close();
-              left.set(queue.size());
-            });
+        new Thread(() -> {
+          worker.close();
+          left.set(queue.size());
+        });
     closing.start();
     eventually(() -> closing.getState() == Thread.State.TIMED_WAITING);
 
@@ -447,11 +446,10 @@ class WorkerTest extends WorkerFixture {
             name -> store.kv().put(ItemOrder.PRIORITY.keys("work").line(name), Bytes.utf8(name)));
     numbered("low", 3).forEach(value -> ranked.add(value, 2));
     workers.add(
-        ranked.worker(
-            claim -> {
-              begun.add(claim.utf8());
-              gate.join();
-            }));
+        ranked.worker(claim -> {
+          begun.add(claim.utf8());
+          gate.join();
+        }));
     advanceUntil(() -> begun.size() == 1);
     clock.advance(ItemAssigner.TAKEOVER.multipliedBy(4));
     numbered("urgent", 10).forEach(value -> ranked.add(value, 1));

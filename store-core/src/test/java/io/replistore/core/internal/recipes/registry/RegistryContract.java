@@ -155,12 +155,11 @@ public abstract class RegistryContract {
     store.leases().revoke(lost);
 
     await()
-        .untilAsserted(
-            () -> {
-              assertThat(registry.discover("orders")).containsExactly(A);
-              assertThat(lease(A)).isNotEqualTo(lost);
-              assertThat(registration.state()).isEqualTo(State.REGISTERED);
-            });
+        .untilAsserted(() -> {
+          assertThat(registry.discover("orders")).containsExactly(A);
+          assertThat(lease(A)).isNotEqualTo(lost);
+          assertThat(registration.state()).isEqualTo(State.REGISTERED);
+        });
     await().until(() -> states.get(states.size() - 1) == State.REGISTERED);
     registration.close();
     assertThat(registry.discover("orders")).isEmpty();
@@ -172,12 +171,11 @@ public abstract class RegistryContract {
     Revision deleted = store.kv().delete(KEYS).revision();
 
     await()
-        .untilAsserted(
-            () -> {
-              assertThat(registry.discover("orders")).containsExactly(A);
-              assertThat(entry(A).createRevision().isAfter(deleted)).isTrue();
-              assertThat(registration.state()).isEqualTo(State.REGISTERED);
-            });
+        .untilAsserted(() -> {
+          assertThat(registry.discover("orders")).containsExactly(A);
+          assertThat(entry(A).createRevision().isAfter(deleted)).isTrue();
+          assertThat(registration.state()).isEqualTo(State.REGISTERED);
+        });
   }
 
   @Test
@@ -325,11 +323,10 @@ public abstract class RegistryContract {
     assertThat(team.discover("orders")).containsExactly(A);
     store.kv().delete(KeyRange.prefix("/team/"));
     await()
-        .untilAsserted(
-            () -> {
-              assertThat(team.discover("orders")).containsExactly(A);
-              assertThat(registration.state()).isEqualTo(State.REGISTERED);
-            });
+        .untilAsserted(() -> {
+          assertThat(team.discover("orders")).containsExactly(A);
+          assertThat(registration.state()).isEqualTo(State.REGISTERED);
+        });
     registration.close();
     assertThat(team.discover("orders")).isEmpty();
   }

@@ -15,11 +15,10 @@ class ManagedWorkTest {
   private Subscription start(Subscription onClose) {
     ManagedWork.offerTo(adopted::add);
     Subscription work =
-        ManagedWork.start(
-            () -> {
-              starts++;
-              return onClose;
-            });
+        ManagedWork.start(() -> {
+          starts++;
+          return onClose;
+        });
     ManagedWork.offerTo(null);
     adopted.get(0).resume();
     return work;

@@ -211,10 +211,9 @@ class SessionTest {
   @Test
   void onLost_throws_othersAreStillNotified() {
     Session session = store.coordination().openSession();
-    session.onLost(
-        reason -> {
-          throw new AssertionError("a listener that fails");
-        });
+    session.onLost(reason -> {
+      throw new AssertionError("a listener that fails");
+    });
     session.onLost(losses::add);
 
     session.close();

@@ -74,12 +74,11 @@ public abstract class StmContract {
     put("/gone", "1");
 
     StmCommit done =
-        stm.run(
-            tx -> {
-              tx.put("/a", "1");
-              tx.put("/b", "2");
-              tx.delete("/gone");
-            });
+        stm.run(tx -> {
+          tx.put("/a", "1");
+          tx.put("/b", "2");
+          tx.delete("/gone");
+        });
 
     assertThat(done.attempts()).isEqualTo(1);
     assertThat(store.kv().get("/a").find().orElseThrow().modRevision()).isEqualTo(done.revision());
@@ -115,13 +114,12 @@ public abstract class StmContract {
     Runnable others = once(() -> put("/a", "2"));
 
     StmResult<String> result =
-        stm.call(
-            tx -> {
-              String read = tx.get("/a").orElseThrow();
-              others.run();
-              tx.put("/b", read);
-              return "saw " + read;
-            });
+        stm.call(tx -> {
+          String read = tx.get("/a").orElseThrow();
+          others.run();
+          tx.put("/b", read);
+          return "saw " + read;
+        });
 
     assertThat(result.value()).isEqualTo("saw 2");
     assertThat(result.attempts()).isEqualTo(2);
@@ -133,13 +131,11 @@ public abstract class StmContract {
     Revision before = put("/a", "1");
     IOException thrown = new IOException("not today");
 
-    assertThatThrownBy(
-            () ->
-                stm.run(
-                    tx -> {
-                      tx.put("/a", tx.get("/a").orElseThrow() + "!");
-                      throw thrown;
-                    }))
+    assertThatThrownBy(() ->
+            stm.run(tx -> {
+              tx.put("/a", tx.get("/a").orElseThrow() + "!");
+              throw thrown;
+            }))
         .isSameAs(thrown);
 
     assertThat(store.kv().get("/a").find().orElseThrow().modRevision()).isEqualTo(before);
@@ -150,16 +146,15 @@ public abstract class StmContract {
     put("/a", "0");
     List<Integer> runs = new ArrayList<>();
 
-    assertThatThrownBy(
-            () ->
-                stm.run(
-                    o -> o.attemptsMax(3),
-                    tx -> {
-                      runs.add(runs.size());
-                      String read = tx.get("/a").orElseThrow();
-                      put("/a", read + "x");
-                      tx.put("/a", "mine");
-                    }))
+    assertThatThrownBy(() ->
+            stm.run(
+                o -> o.attemptsMax(3),
+                tx -> {
+                  runs.add(runs.size());
+                  String read = tx.get("/a").orElseThrow();
+                  put("/a", read + "x");
+                  tx.put("/a", "mine");
+                }))
         .isInstanceOfSatisfying(
             ConflictException.class, e -> assertThat(e.attempts()).isEqualTo(3));
 
@@ -257,11 +252,10 @@ public abstract class StmContract {
   @Test
   void snapshot_writesWithoutReads_commitDespiteConcurrentWrites() {
     StmCommit done =
-        stm.run(
-            tx -> {
-              tx.put("/a", "mine");
-              put("/a", "theirs");
-            });
+        stm.run(tx -> {
+          tx.put("/a", "mine");
+          put("/a", "theirs");
+        });
 
     assertThat(done.attempts()).isEqualTo(1);
     assertThat(value("/a")).isEqualTo("mine");
@@ -290,13 +284,12 @@ public abstract class StmContract {
     Revision base = put("/a", "1");
 
     StmResult<String> result =
-        stm.call(
-            tx -> {
-              String a = tx.get("/a").orElseThrow();
-              put("/a", "2");
-              put("/b", "2");
-              return a + tx.get("/b").orElse("-");
-            });
+        stm.call(tx -> {
+          String a = tx.get("/a").orElseThrow();
+          put("/a", "2");
+          put("/b", "2");
+          return a + tx.get("/b").orElse("-");
+        });
 
     assertThat(result.value()).isEqualTo("1-");
     assertThat(result.attempts()).isEqualTo(1);
@@ -317,12 +310,11 @@ public abstract class StmContract {
     Runnable others = once(() -> store.kv().compact(put("/b", "2"), o -> o.physically()));
 
     StmResult<String> result =
-        stm.call(
-            tx -> {
-              String a = tx.get("/a").orElseThrow();
-              others.run();
-              return a + tx.get("/b").orElseThrow();
-            });
+        stm.call(tx -> {
+          String a = tx.get("/a").orElseThrow();
+          others.run();
+          return a + tx.get("/b").orElseThrow();
+        });
 
     assertThat(result.value()).isEqualTo("12");
     assertThat(result.attempts()).isEqualTo(2);
@@ -332,13 +324,12 @@ public abstract class StmContract {
   void stored_showsTheStoreAndNotOwnWrites() {
     Revision written = put("/a", "1");
 
-    stm.run(
-        tx -> {
-          tx.put("/a", "2");
-          assertThat(tx.modRevision(Bytes.utf8("/a"))).isEqualTo(written);
-          assertThat(tx.stored(Bytes.utf8("/a")).orElseThrow().valueUtf8()).isEqualTo("1");
-          assertThat(tx.modRevision(Bytes.utf8("/none"))).isEqualTo(Revision.ZERO);
-        });
+    stm.run(tx -> {
+      tx.put("/a", "2");
+      assertThat(tx.modRevision(Bytes.utf8("/a"))).isEqualTo(written);
+      assertThat(tx.stored(Bytes.utf8("/a")).orElseThrow().valueUtf8()).isEqualTo("1");
+      assertThat(tx.modRevision(Bytes.utf8("/none"))).isEqualTo(Revision.ZERO);
+    });
   }
 
   @Test
@@ -356,13 +347,12 @@ public abstract class StmContract {
     put("/a", large + "1");
     Runnable others = once(() -> put("/a", large + "2"));
 
-    stm.run(
-        tx -> {
-          String read = tx.get("/a").orElseThrow();
-          tx.get("/b");
-          others.run();
-          tx.put("/b", read.substring(large.length()));
-        });
+    stm.run(tx -> {
+      String read = tx.get("/a").orElseThrow();
+      tx.get("/b");
+      others.run();
+      tx.put("/b", read.substring(large.length()));
+    });
 
     assertThat(value("/b")).isEqualTo("2");
   }
@@ -371,16 +361,14 @@ public abstract class StmContract {
   void tooManyKeys_readOrWritten_areRejectedOnAccess() {
     List<Integer> touched = new ArrayList<>();
 
-    assertThatThrownBy(
-            () ->
-                stm.run(
-                    tx -> {
-                      for (int i = 0; i < 200; i++) {
-                        tx.put("/k" + i / 2, "again");
-                        tx.get("/r" + i / 2);
-                        touched.add(i);
-                      }
-                    }))
+    assertThatThrownBy(() ->
+            stm.run(tx -> {
+              for (int i = 0; i < 200; i++) {
+                tx.put("/k" + i / 2, "again");
+                tx.get("/r" + i / 2);
+                touched.add(i);
+              }
+            }))
         .isInstanceOfSatisfying(
             LimitExceededException.class,
             e -> {
@@ -397,14 +385,13 @@ public abstract class StmContract {
   void asManyKeysAsAllowed_takeEffect() {
     Runnable others = once(() -> put("/r5", "1"));
     StmCommit done =
-        stm.run(
-            tx -> {
-              for (int i = 0; i < 64; i++) {
-                tx.get("/r" + i);
-                tx.put("/w" + i, "1");
-              }
-              others.run();
-            });
+        stm.run(tx -> {
+          for (int i = 0; i < 64; i++) {
+            tx.get("/r" + i);
+            tx.put("/w" + i, "1");
+          }
+          others.run();
+        });
 
     assertThat(done.attempts()).isEqualTo(2);
     assertThat(value("/w63")).isEqualTo("1");

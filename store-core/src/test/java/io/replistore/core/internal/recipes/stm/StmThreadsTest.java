@@ -38,12 +38,11 @@ class StmThreadsTest {
   void transfers_ofManyThreads_keepTheSum(long seed) throws Exception {
     try (ReplicatedStore store = InMemoryStore.create()) {
       Stm stm = new StoreStm(store, 128);
-      stm.run(
-          tx -> {
-            for (int i = 0; i < KEYS; i++) {
-              tx.put("/account/" + i, "100");
-            }
-          });
+      stm.run(tx -> {
+        for (int i = 0; i < KEYS; i++) {
+          tx.put("/account/" + i, "100");
+        }
+      });
 
       inThreads(
           seed,
@@ -60,15 +59,14 @@ class StmThreadsTest {
   }
 
   private static void transfer(Stm stm, int from, int to, int amount) {
-    stm.run(
-        tx -> {
-          long have = Long.parseLong(tx.get("/account/" + from).orElseThrow());
-          if (have >= amount) {
-            tx.put("/account/" + from, Long.toString(have - amount));
-            long there = Long.parseLong(tx.get("/account/" + to).orElseThrow());
-            tx.put("/account/" + to, Long.toString(there + amount));
-          }
-        });
+    stm.run(tx -> {
+      long have = Long.parseLong(tx.get("/account/" + from).orElseThrow());
+      if (have >= amount) {
+        tx.put("/account/" + from, Long.toString(have - amount));
+        long there = Long.parseLong(tx.get("/account/" + to).orElseThrow());
+        tx.put("/account/" + to, Long.toString(there + amount));
+      }
+    });
   }
 
   private static long sum(Stm stm) {
@@ -105,11 +103,10 @@ class StmThreadsTest {
     Map<String, String> model = new HashMap<>();
     for (Done done : inOrder) {
       done.reads()
-          .forEach(
-              (key, value) ->
-                  assertThat(value)
-                      .as("seed %d, revision %s, %s", seed, done.revision(), key)
-                      .isEqualTo(model.getOrDefault(key, "none")));
+          .forEach((key, value) ->
+              assertThat(value)
+                  .as("seed %d, revision %s, %s", seed, done.revision(), key)
+                  .isEqualTo(model.getOrDefault(key, "none")));
       model.putAll(done.writes());
     }
     assertThat(inOrder).hasSize(THREADS * RUNS);
@@ -121,13 +118,12 @@ class StmThreadsTest {
     List<String> writes = random.ints(random.nextInt(3), 0, KEYS).mapToObj(i -> "/k" + i).toList();
     String value = Long.toString(random.nextLong());
     StmResult<Map<String, String>> result =
-        stm.call(
-            tx -> {
-              Map<String, String> seen = new HashMap<>();
-              reads.forEach(key -> seen.put(key, tx.get(key).orElse("none")));
-              writes.forEach(key -> tx.put(key, value));
-              return seen;
-            });
+        stm.call(tx -> {
+          Map<String, String> seen = new HashMap<>();
+          reads.forEach(key -> seen.put(key, tx.get(key).orElse("none")));
+          writes.forEach(key -> tx.put(key, value));
+          return seen;
+        });
     Map<String, String> written = new HashMap<>();
     writes.forEach(key -> written.put(key, value));
     return new Done(result.revision(), result.value(), written, !writes.isEmpty());
@@ -143,13 +139,12 @@ class StmThreadsTest {
       List<Callable<Void>> tasks = new ArrayList<>();
       for (int thread = 0; thread < THREADS; thread++) {
         Random random = new Random(seed * THREADS + thread);
-        tasks.add(
-            () -> {
-              for (int i = 0; i < RUNS; i++) {
-                step.run(random);
-              }
-              return null;
-            });
+        tasks.add(() -> {
+          for (int i = 0; i < RUNS; i++) {
+            step.run(random);
+          }
+          return null;
+        });
       }
       for (Future<Void> done : executor.invokeAll(tasks)) {
         done.get();

@@ -18,14 +18,13 @@ class StoreStmTest {
     try (ReplicatedStore store = InMemoryStore.create(o -> o.ticker(new ManualTicker()))) {
       StoreStm stm = new StoreStm(store, 128, pauses::add);
 
-      assertThatThrownBy(
-              () ->
-                  stm.run(
-                      o -> o.attemptsMax(12),
-                      tx -> {
-                        tx.put("/b", tx.get("/a").orElse(""));
-                        store.kv().put("/a", "x");
-                      }))
+      assertThatThrownBy(() ->
+              stm.run(
+                  o -> o.attemptsMax(12),
+                  tx -> {
+                    tx.put("/b", tx.get("/a").orElse(""));
+                    store.kv().put("/a", "x");
+                  }))
           .isInstanceOf(ConflictException.class);
     }
     assertThat(pauses).hasSize(3);
@@ -45,13 +44,12 @@ class StoreStmTest {
                 store.kv().put("/a", "pause " + pauses.size());
               });
 
-      stm.run(
-          tx -> {
-            tx.put("/b", tx.get("/a").orElse(""));
-            if (pauses.isEmpty()) {
-              store.kv().put("/a", "x");
-            }
-          });
+      stm.run(tx -> {
+        tx.put("/b", tx.get("/a").orElse(""));
+        if (pauses.isEmpty()) {
+          store.kv().put("/a", "x");
+        }
+      });
 
       assertThat(pauses).hasSize(1);
       assertThat(store.kv().get("/b").utf8()).isEqualTo("pause 1");

@@ -73,9 +73,8 @@ class TopicAgeTest {
       long now = ticker.nanos();
       List<String> kept = kept();
       assertThat(kept)
-          .allMatch(
-              sent ->
-                  now - Long.parseLong(sent) < KEPT.plus(BETWEEN_NOTES).plus(PAUSE_MAX).toNanos());
+          .allMatch(sent ->
+              now - Long.parseLong(sent) < KEPT.plus(BETWEEN_NOTES).plus(PAUSE_MAX).toNanos());
       assertThat(kept.size()).isGreaterThanOrEqualTo(expected);
       ticker.advance(Duration.ofSeconds(random.nextInt((int) PAUSE_MAX.toSeconds())));
       long then = ticker.nanos();

@@ -322,20 +322,15 @@ public abstract class TopicContract {
     publish(1, 1);
     TopicSubscription kept = topic.subscribe(TopicStart.oldest(), failing);
     await()
-        .untilAsserted(
-            () ->
-                assertThat(failing.reported).containsExactly("m1", "closed IllegalStateException"));
+        .untilAsserted(() ->
+            assertThat(failing.reported).containsExactly("m1", "closed IllegalStateException"));
     topic.subscribe(TopicStart.from(kept.resumeFrom()), failing);
 
     await()
-        .untilAsserted(
-            () ->
-                assertThat(failing.reported)
-                    .containsExactly(
-                        "m1",
-                        "closed IllegalStateException",
-                        "m1",
-                        "closed IllegalStateException"));
+        .untilAsserted(() ->
+            assertThat(failing.reported)
+                .containsExactly(
+                    "m1", "closed IllegalStateException", "m1", "closed IllegalStateException"));
   }
 
   @Test

@@ -215,12 +215,11 @@ class TopicFaultTest extends ScriptedFixture implements TopicListener<String> {
     publisher.publish("a");
     subscribe();
     KeyValue last = keys("topic/t/m").get(0);
-    repair(
-        () -> {
-          delete("a");
-          store.kv().put(last.key(), last.value());
-          publisher.publish("b");
-        });
+    repair(() -> {
+      delete("a");
+      store.kv().put(last.key(), last.value());
+      publisher.publish("b");
+    });
     assertThat(calls).containsExactly("a", "b");
   }
 
@@ -228,12 +227,11 @@ class TopicFaultTest extends ScriptedFixture implements TopicListener<String> {
   void repair_trimmedExactlyToTheLastMessage_reportsNoGap() {
     Revision last = publisher.publish("a");
     subscribe();
-    repair(
-        () -> {
-          delete("a");
-          markTrimmed(last);
-          publisher.publish("b");
-        });
+    repair(() -> {
+      delete("a");
+      markTrimmed(last);
+      publisher.publish("b");
+    });
     assertThat(calls).containsExactly("a", "b");
   }
 
@@ -241,12 +239,11 @@ class TopicFaultTest extends ScriptedFixture implements TopicListener<String> {
   void repair_trimmedBeyondTheLastMessage_reportsOneGap() {
     Revision missed = publisher.publish("a").next();
     subscribe();
-    repair(
-        () -> {
-          markTrimmed(publisher.publish("b"));
-          delete("a");
-          publisher.publish("c");
-        });
+    repair(() -> {
+      markTrimmed(publisher.publish("b"));
+      delete("a");
+      publisher.publish("c");
+    });
     assertThat(calls).containsExactly("a", new TopicGap(missed, missed), "c");
   }
 
@@ -255,11 +252,10 @@ class TopicFaultTest extends ScriptedFixture implements TopicListener<String> {
     Revision older = publisher.publish("a");
     publisher.publish("b");
     subscribe();
-    repair(
-        () -> {
-          delete("b");
-          publisher.publish("c");
-        });
+    repair(() -> {
+      delete("b");
+      publisher.publish("c");
+    });
     script.endWatchers(COMPACTED);
     assertThat(calls).containsExactly("a", "b", new TopicGap(older, older), "c");
   }

@@ -26,10 +26,8 @@ class TopicFeedTest implements TopicListener<String> {
 
   private final ManualTicker ticker = new ManualTicker();
   private final ReplicatedStore store =
-      InMemoryStore.create(
-          o ->
-              o.ticker(ticker)
-                  .limits(o.limits().toBuilder().responseBytesMax(MESSAGE_MAX).build()));
+      InMemoryStore.create(o ->
+          o.ticker(ticker).limits(o.limits().toBuilder().responseBytesMax(MESSAGE_MAX).build()));
   private final StarvedExecutor executor = new StarvedExecutor();
   private final StoreTopic<String> topic =
       new StoreTopic<>(

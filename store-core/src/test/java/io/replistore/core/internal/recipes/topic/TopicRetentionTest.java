@@ -18,10 +18,9 @@ class TopicRetentionTest {
   private static final int KEPT = 50_000;
 
   private final ReplicatedStore store =
-      InMemoryStore.create(
-          o ->
-              o.ticker(new ManualTicker())
-                  .limits(o.limits().toBuilder().responseBytesMax(1 << 20).build()));
+      InMemoryStore.create(o ->
+          o.ticker(new ManualTicker())
+              .limits(o.limits().toBuilder().responseBytesMax(1 << 20).build()));
 
   @AfterEach
   void close() {

@@ -34,10 +34,9 @@ class LiveViewModelTest {
           KeyRange.atLeast("/b/"));
 
   private final ReplicatedStore store =
-      InMemoryStore.create(
-          o ->
-              o.ticker(new ManualTicker())
-                  .limits(StoreLimits.builder().watcherBacklogEventsMax(3).build()));
+      InMemoryStore.create(o ->
+          o.ticker(new ManualTicker())
+              .limits(StoreLimits.builder().watcherBacklogEventsMax(3).build()));
   private final List<LiveView> views = new ArrayList<>();
   private final List<Checker> checkers = new ArrayList<>();
   private int compactedViews;

@@ -136,17 +136,16 @@ class LiveViewTest {
     listener.calls.clear();
     List<State> states = new ArrayList<>();
 
-    whileDeliveryIsHeldUp(
-        () -> {
-          put("/a/changed", "2");
-          put("/a/changed", "3");
-          put("/a/passing", "1");
-          store.kv().delete("/a/passing");
-          store.kv().delete("/a/gone");
-          put("/a/new", "1");
-          compactAll();
-          states.add(view.state());
-        });
+    whileDeliveryIsHeldUp(() -> {
+      put("/a/changed", "2");
+      put("/a/changed", "3");
+      put("/a/passing", "1");
+      store.kv().delete("/a/passing");
+      store.kv().delete("/a/gone");
+      put("/a/new", "1");
+      compactAll();
+      states.add(view.state());
+    });
 
     // One commit was queued for the view; it had to reread the later ones.
     assertThat(listener.calls)
@@ -236,11 +235,10 @@ class LiveViewTest {
   void listener_thatThrows_isCalledAgain() {
     LiveView view = store.watch().view(RANGE);
     List<Integer> sizes = new ArrayList<>();
-    view.addListener(
-        update -> {
-          sizes.add(update.after().size());
-          throw new AssertionError("on purpose");
-        });
+    view.addListener(update -> {
+      sizes.add(update.after().size());
+      throw new AssertionError("on purpose");
+    });
     view.addListener(listener);
     put("/a/1", "x");
     put("/a/2", "x");
@@ -272,12 +270,11 @@ class LiveViewTest {
   @Test
   void change_insideAListener_isReceivedAfterwards() {
     LiveView view = store.watch().view(RANGE);
-    view.addListener(
-        update -> {
-          if (update.after().size() < 3) {
-            put("/a/" + update.after().size(), "x");
-          }
-        });
+    view.addListener(update -> {
+      if (update.after().size() < 3) {
+        put("/a/" + update.after().size(), "x");
+      }
+    });
     view.addListener(listener);
     put("/a/0", "x");
 
@@ -302,11 +299,10 @@ class LiveViewTest {
     AtomicReference<Subscription> own = new AtomicReference<>();
     List<Integer> sizes = new ArrayList<>();
     own.set(
-        view.addListener(
-            update -> {
-              sizes.add(update.after().size());
-              own.get().close();
-            }));
+        view.addListener(update -> {
+          sizes.add(update.after().size());
+          own.get().close();
+        }));
     put("/a/1", "x");
     put("/a/2", "x");
 

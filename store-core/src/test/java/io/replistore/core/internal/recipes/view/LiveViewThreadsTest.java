@@ -143,19 +143,18 @@ class LiveViewThreadsTest {
     for (int w = 0; w < 3; w++) {
       int writer = w;
       writers.add(
-          OwnThread.run(
-              () -> {
-                for (int i = 0; i < 2_000; i++) {
-                  String key = "/a/" + (i * 7 + writer) % 50;
-                  Revision now =
-                      i % 5 == 0
-                          ? store.kv().delete(key).header().revision()
-                          : store.kv().put(key, "v" + i).revision();
-                  if (writer == 0 && i % 20 == 0) {
-                    store.kv().compact(now);
-                  }
-                }
-              }));
+          OwnThread.run(() -> {
+            for (int i = 0; i < 2_000; i++) {
+              String key = "/a/" + (i * 7 + writer) % 50;
+              Revision now =
+                  i % 5 == 0
+                      ? store.kv().delete(key).header().revision()
+                      : store.kv().put(key, "v" + i).revision();
+              if (writer == 0 && i % 20 == 0) {
+                store.kv().compact(now);
+              }
+            }
+          }));
     }
     writers.forEach(writer -> assertThat(writer).succeedsWithin(TIMEOUT));
     Revision last = store.kv().put("/a/last", "x").revision();
@@ -201,11 +200,10 @@ class LiveViewThreadsTest {
   void storeClose_insideAListener_returns() {
     LiveView view = store.watch().view(RANGE);
     CompletableFuture<ViewSnapshot> closed = new CompletableFuture<>();
-    view.addListener(
-        update -> {
-          store.close();
-          closed.complete(update.after());
-        });
+    view.addListener(update -> {
+      store.close();
+      closed.complete(update.after());
+    });
     store.kv().put("/a/1", "x");
 
     assertThat(closed).succeedsWithin(TIMEOUT);

@@ -24,13 +24,12 @@ class RecordingListener implements ViewListener {
 
   @Override
   public void onChanged(ViewUpdate update) {
-    check(
-        () -> {
-          assertThat(closed).isFalse();
-          assertThat(update.before()).containsExactlyElementsOf(map.values());
-          assertThat(update.changes()).isNotEmpty();
-          assertThat(update.after().revision().isBefore(update.before().revision())).isFalse();
-        });
+    check(() -> {
+      assertThat(closed).isFalse();
+      assertThat(update.before()).containsExactlyElementsOf(map.values());
+      assertThat(update.changes()).isNotEmpty();
+      assertThat(update.after().revision().isBefore(update.before().revision())).isFalse();
+    });
     update.changes().forEach(this::apply);
     check(() -> assertThat(update.after()).containsExactlyElementsOf(map.values()));
   }

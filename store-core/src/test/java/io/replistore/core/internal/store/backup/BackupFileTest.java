@@ -28,10 +28,9 @@ class BackupFileTest {
 
   @Test
   void write_directorySyncUnsupported_succeeds() throws IOException {
-    write(
-        rejected -> {
-          throw new IOException("Invalid argument");
-        });
+    write(rejected -> {
+      throw new IOException("Invalid argument");
+    });
 
     assertThat(directory.resolve("backup")).hasSize(1);
   }
@@ -40,27 +39,24 @@ class BackupFileTest {
   void write_firstDirectorySyncFails_stillSyncsTheName() throws IOException {
     List<Path> synced = new ArrayList<>();
 
-    write(
-        flaky -> {
-          if (Files.notExists(flaky.resolve("backup"))) {
-            throw new IOException("Input/output error");
-          }
-          synced.add(flaky);
-        });
+    write(flaky -> {
+      if (Files.notExists(flaky.resolve("backup"))) {
+        throw new IOException("Input/output error");
+      }
+      synced.add(flaky);
+    });
 
     assertThat(synced).containsExactly(directory);
   }
 
   @Test
   void write_directorySyncStopsWorking_fails() {
-    assertThatThrownBy(
-            () ->
-                write(
-                    failing -> {
-                      if (Files.exists(failing.resolve("backup"))) {
-                        throw new IOException("Input/output error");
-                      }
-                    }))
+    assertThatThrownBy(() ->
+            write(failing -> {
+              if (Files.exists(failing.resolve("backup"))) {
+                throw new IOException("Input/output error");
+              }
+            }))
         .isInstanceOf(IOException.class);
   }
 }

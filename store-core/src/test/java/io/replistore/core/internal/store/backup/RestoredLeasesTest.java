@@ -145,9 +145,8 @@ class RestoredLeasesTest {
     }
     assertThat(folder.list())
         .filteredOn(name -> name.endsWith(".changes"))
-        .map(
-            name ->
-                BackupReader.verify(BackupSource.file(folder.directory().resolve(name))).leases())
+        .map(name ->
+            BackupReader.verify(BackupSource.file(folder.directory().resolve(name))).leases())
         .containsOnly(0L);
   }
 

@@ -57,14 +57,13 @@ class StoredVersionsTest {
             throw new IllegalStateException("it must end");
           };
 
-      assertThatThrownBy(
-              () ->
-                  BackupWriter.write(
-                      fileHeader,
-                      new StoredState(copy, -1, MemoryBudget.onHeap()),
-                      check,
-                      OutputStream.nullOutputStream(),
-                      false))
+      assertThatThrownBy(() ->
+              BackupWriter.write(
+                  fileHeader,
+                  new StoredState(copy, -1, MemoryBudget.onHeap()),
+                  check,
+                  OutputStream.nullOutputStream(),
+                  false))
           .hasMessage("it must end");
       assertThat(steps.steps()).isLessThan(10);
     }

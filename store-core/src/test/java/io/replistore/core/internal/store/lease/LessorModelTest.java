@@ -103,12 +103,11 @@ class LessorModelTest {
         deadlines.put(id, fromNow);
       }
       CompletableFuture<Long> renewal = h.lessor.renew(id);
-      renewal.thenAccept(
-          ttl -> {
-            assertThat(over).as("seed %d: %s had expired", seed, id).isFalse();
-            deadlines.put(id, nanos() + ttl * 1_000_000);
-            promises.merge(id, fromNow, Math::max);
-          });
+      renewal.thenAccept(ttl -> {
+        assertThat(over).as("seed %d: %s had expired", seed, id).isFalse();
+        deadlines.put(id, nanos() + ttl * 1_000_000);
+        promises.merge(id, fromNow, Math::max);
+      });
     }
 
     private void revoke() {

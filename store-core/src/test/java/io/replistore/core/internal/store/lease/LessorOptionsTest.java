@@ -24,15 +24,13 @@ class LessorOptionsTest {
   @Test
   void create_aBoundOfZero_isRejected() {
     Duration second = Duration.ofSeconds(1);
-    assertThatThrownBy(
-            () ->
-                new LessorOptions(second, 0, 1, second, second, second, second, 1, 1, 1, second, 1))
+    assertThatThrownBy(() ->
+            new LessorOptions(second, 0, 1, second, second, second, second, 1, 1, 1, second, 1))
         .isInstanceOfSatisfying(
             InvalidConfigException.class, e -> assertThat(e.option()).isEqualTo("expireIdsMax"));
-    assertThatThrownBy(
-            () ->
-                new LessorOptions(
-                    second, 1, 1, Duration.ZERO, second, second, second, 1, 1, 1, second, 1))
+    assertThatThrownBy(() ->
+            new LessorOptions(
+                second, 1, 1, Duration.ZERO, second, second, second, 1, 1, 1, second, 1))
         .isInstanceOf(InvalidConfigException.class);
   }
 }

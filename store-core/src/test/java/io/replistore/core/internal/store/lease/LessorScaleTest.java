@@ -78,16 +78,15 @@ class LessorScaleTest {
     for (int t = 0; t < 3; t++) {
       int first = t * 10_000;
       Thread thread =
-          new Thread(
-              () -> {
-                try {
-                  shared.grantAndRenew(first);
-                } catch (RuntimeException | Error e) {
-                  shared.failures.add(e);
-                } finally {
-                  done.countDown();
-                }
-              });
+          new Thread(() -> {
+            try {
+              shared.grantAndRenew(first);
+            } catch (RuntimeException | Error e) {
+              shared.failures.add(e);
+            } finally {
+              done.countDown();
+            }
+          });
       thread.start();
     }
     while (done.getCount() > 0) {

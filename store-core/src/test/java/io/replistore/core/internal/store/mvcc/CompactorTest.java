@@ -157,16 +157,15 @@ class CompactorTest {
     kept.put(8L, List.of(7L, 8L, 9L, 10L));
     kept.put(9L, List.of(9L, 10L));
     kept.put(10L, List.of(10L));
-    kept.forEach(
-        (revision, expected) -> {
-          CompactorTest other = new CompactorTest();
-          other.makeHistory();
+    kept.forEach((revision, expected) -> {
+      CompactorTest other = new CompactorTest();
+      other.makeHistory();
 
-          other.compact(revision);
+      other.compact(revision);
 
-          assertThat(other.recordRevisions()).as("compact at %d", revision).isEqualTo(expected);
-          assertThat(other.historyRevisions()).as("compact at %d", revision).isEqualTo(expected);
-        });
+      assertThat(other.recordRevisions()).as("compact at %d", revision).isEqualTo(expected);
+      assertThat(other.historyRevisions()).as("compact at %d", revision).isEqualTo(expected);
+    });
   }
 
   @Test
@@ -272,13 +271,12 @@ class CompactorTest {
   }
 
   private void failAtStep(long step) {
-    reads.onNextStep(
-        () -> {
-          if (reads.steps() >= step) {
-            throw new CorruptionException("failed on purpose");
-          }
-          failAtStep(step);
-        });
+    reads.onNextStep(() -> {
+      if (reads.steps() >= step) {
+        throw new CorruptionException("failed on purpose");
+      }
+      failAtStep(step);
+    });
   }
 
   @Test

@@ -123,13 +123,12 @@ class LargeBatchTest {
     fill();
     int commits = storage.commits();
     long revision = store.revision();
-    change(
-        writer -> {
-          large(writer);
-          assertThat(storage.commits()).isGreaterThan(commits + 10);
-          assertThat(store.revision()).isEqualTo(revision);
-          assertThat(count()).isEqualTo(KEYS - 1);
-        });
+    change(writer -> {
+      large(writer);
+      assertThat(storage.commits()).isGreaterThan(commits + 10);
+      assertThat(store.revision()).isEqualTo(revision);
+      assertThat(count()).isEqualTo(KEYS - 1);
+    });
     assertThat(count()).isLessThan(KEYS / 2);
   }
 
@@ -143,24 +142,22 @@ class LargeBatchTest {
       change(writer -> writer.putMembers(table));
       fill();
       int commits = storage.commits();
-      change(
-          writer -> {
-            large(writer);
-            assertThat(storage.commits() > commits).isEqualTo(clusterId != 0);
-          });
+      change(writer -> {
+        large(writer);
+        assertThat(storage.commits() > commits).isEqualTo(clusterId != 0);
+      });
     }
   }
 
   private long count() {
-    return store.read(
-        view -> {
-          long count = 0;
-          try (EntryCursor cursor = view.latest(KeyRange.all())) {
-            for (; cursor.isValid(); cursor.next()) {
-              count++;
-            }
-          }
-          return count;
-        });
+    return store.read(view -> {
+      long count = 0;
+      try (EntryCursor cursor = view.latest(KeyRange.all())) {
+        for (; cursor.isValid(); cursor.next()) {
+          count++;
+        }
+      }
+      return count;
+    });
   }
 }

@@ -30,13 +30,12 @@ class FileRetriesTest {
             new DirectoryNotEmptyException("d"));
 
     String result =
-        retries.run(
-            () -> {
-              if (pauses.size() < failures.size()) {
-                throw failures.get(pauses.size());
-              }
-              return "done";
-            });
+        retries.run(() -> {
+          if (pauses.size() < failures.size()) {
+            throw failures.get(pauses.size());
+          }
+          return "done";
+        });
 
     assertThat(result).isEqualTo("done");
     assertThat(pauses).containsExactly(1L, 2L, 4L);

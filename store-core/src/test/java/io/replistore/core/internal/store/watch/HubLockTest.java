@@ -24,11 +24,10 @@ final class HubLockTest {
   private boolean isStoreFirst() throws InterruptedException {
     List<String> order = new CopyOnWriteArrayList<>();
     Thread inLine = new Thread(() -> lock.run(() -> order.add("application")));
-    lock.runAsStore(
-        () -> {
-          inLine.start();
-          Awaitility.await().until(() -> inLine.getState() == Thread.State.WAITING);
-        });
+    lock.runAsStore(() -> {
+      inLine.start();
+      Awaitility.await().until(() -> inLine.getState() == Thread.State.WAITING);
+    });
     lock.runAsStore(() -> order.add("store"));
     inLine.join();
     return order.get(0).equals("store");

@@ -73,12 +73,11 @@ final class WatchHubCatchUpTest {
   void commitsDuringTheReadThatReachesTheHead_noneLostOrRepeated() {
     List<String> expected = new ArrayList<>(putMany(2, 5));
     store.watchAll(HubFixture.from(2), seen);
-    store.history.afterRead(
-        () -> {
-          if (store.history.currentRevision() < 12) {
-            expected.addAll(putMany(store.history.currentRevision() + 1));
-          }
-        });
+    store.history.afterRead(() -> {
+      if (store.history.currentRevision() < 12) {
+        expected.addAll(putMany(store.history.currentRevision() + 1));
+      }
+    });
     store.run();
     expected.addAll(putMany(13, 14));
     store.run();

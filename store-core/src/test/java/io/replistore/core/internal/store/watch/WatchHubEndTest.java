@@ -72,12 +72,11 @@ final class WatchHubEndTest {
   void close_fromItsOwnListener_noOtherCallBetween() {
     AtomicReference<Watcher> self = new AtomicReference<>();
     WatchRecorder closing =
-        new WatchRecorder(
-            signal -> {
-              if (signal instanceof Events) {
-                self.get().close();
-              }
-            });
+        new WatchRecorder(signal -> {
+          if (signal instanceof Events) {
+            self.get().close();
+          }
+        });
     self.set(store.watchAll(WatchOptions.DEFAULT, closing));
     store.put("a", "1");
     store.put("a", "2");
@@ -136,10 +135,9 @@ final class WatchHubEndTest {
   void errorWhileItCatchesUp_isTheLastCall() {
     OutOfMemoryError error = new OutOfMemoryError("as if");
     store.put("a", "1");
-    store.history.afterRead(
-        () -> {
-          throw error;
-        });
+    store.history.afterRead(() -> {
+      throw error;
+    });
     Watcher watcher = store.watchAll(HubFixture.from(2), seen);
     store.run();
 
@@ -186,12 +184,11 @@ final class WatchHubEndTest {
   @Test
   void hubClose_fromInsideAListener_returnsAndAllWatchersEnd() {
     WatchRecorder closing =
-        new WatchRecorder(
-            signal -> {
-              if (signal instanceof Events) {
-                store.hub.close();
-              }
-            });
+        new WatchRecorder(signal -> {
+          if (signal instanceof Events) {
+            store.hub.close();
+          }
+        });
     store.watchAll(WatchOptions.DEFAULT, closing);
     store.watchAll(WatchOptions.DEFAULT, seen);
     store.put("a", "1");
@@ -228,11 +225,10 @@ final class WatchHubEndTest {
     try {
       WatchHub hub = HubFixture.hub(store.history, threads, store.ticker, 10);
       WatchRecorder slow =
-          new WatchRecorder(
-              signal -> {
-                inside.countDown();
-                awaitUninterruptibly(resume);
-              });
+          new WatchRecorder(signal -> {
+            inside.countDown();
+            awaitUninterruptibly(resume);
+          });
       Watcher watcher = hub.register(KeyRange.all(), WatchOptions.DEFAULT, slow);
       hub.onCommit(2, store.history.append(FakeEventHistory.put("a", "1")));
       inside.await();
@@ -287,11 +283,10 @@ final class WatchHubEndTest {
     references.add(endedByItsListener());
 
     Awaitility.await()
-        .until(
-            () -> {
-              System.gc();
-              return references.stream().allMatch(reference -> reference.get() == null);
-            });
+        .until(() -> {
+          System.gc();
+          return references.stream().allMatch(reference -> reference.get() == null);
+        });
   }
 
   private WeakReference<Watcher> ended(WatchOptions options) {
@@ -312,15 +307,14 @@ final class WatchHubEndTest {
   }
 
   private static WatchRecorder throwing(Throwable cause) {
-    return new WatchRecorder(
-        signal -> {
-          if (signal instanceof Events || signal instanceof Progress) {
-            if (cause instanceof Error error) {
-              throw error;
-            }
-            throw (RuntimeException) cause;
-          }
-        });
+    return new WatchRecorder(signal -> {
+      if (signal instanceof Events || signal instanceof Progress) {
+        if (cause instanceof Error error) {
+          throw error;
+        }
+        throw (RuntimeException) cause;
+      }
+    });
   }
 
   private static void awaitUninterruptibly(CountDownLatch latch) {

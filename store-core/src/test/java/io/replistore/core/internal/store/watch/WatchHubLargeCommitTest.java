@@ -75,11 +75,10 @@ final class WatchHubLargeCommitTest {
 
     WatchRecorder late = new WatchRecorder();
     store.hub.register(KeyRange.all(), HubFixture.from(2), late);
-    store.history.afterRead(
-        () -> {
-          store.history.afterRead(() -> {});
-          store.run();
-        });
+    store.history.afterRead(() -> {
+      store.history.afterRead(() -> {});
+      store.run();
+    });
     commitLarge(put("b", "2"), put("c", "3"));
     store.run();
     store.put("d", "4");
@@ -94,13 +93,12 @@ final class WatchHubLargeCommitTest {
   void onLargeCommit_watcherRegistersBetweenTheParts_losesNothing() {
     store.watch(KeyRange.single("z"), ofOther); // without a watcher, no part would be read
     store.history.scanMax(1);
-    store.history.afterRead(
-        () -> {
-          if (store.history.reads() == 2) {
-            store.history.notifyNext(1);
-            store.hub.register(KeyRange.single("a"), HubFixture.from(2), ofKey);
-          }
-        });
+    store.history.afterRead(() -> {
+      if (store.history.reads() == 2) {
+        store.history.notifyNext(1);
+        store.hub.register(KeyRange.single("a"), HubFixture.from(2), ofKey);
+      }
+    });
     store.history.append(put("a", "1"));
     commitLarge(put("b", "2"));
     store.run();

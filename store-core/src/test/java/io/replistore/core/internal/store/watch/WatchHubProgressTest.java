@@ -139,12 +139,11 @@ final class WatchHubProgressTest {
     store.put("other", "1");
     Watcher watcher = watch("k", HubFixture.from(1));
     List<Event> unrelated = new ArrayList<>();
-    store.history.afterRead(
-        () -> {
-          store.history.afterRead(() -> {});
-          unrelated.addAll(store.history.append(FakeEventHistory.put("other", "2")));
-          watcher.requestProgress();
-        });
+    store.history.afterRead(() -> {
+      store.history.afterRead(() -> {});
+      unrelated.addAll(store.history.append(FakeEventHistory.put("other", "2")));
+      watcher.requestProgress();
+    });
     store.run();
     store.publish(true, false, unrelated);
     store.run();
@@ -173,11 +172,10 @@ final class WatchHubProgressTest {
     Watcher watcher = watch("k", HubFixture.from(2));
     watcher.requestProgress();
     // A later request must not delay the first.
-    store.history.afterRead(
-        () -> {
-          store.put("k", "more");
-          watcher.requestProgress();
-        });
+    store.history.afterRead(() -> {
+      store.put("k", "more");
+      watcher.requestProgress();
+    });
     for (int i = 0; i < 8; i++) {
       store.executor.runOne();
     }

@@ -44,11 +44,10 @@ final class ExpectedAlerts {
         verdict.fail(expected.alert() + " did not fire", expected.span().toString());
       }
     }
-    firing.forEach(
-        (alert, times) ->
-            times.stream()
-                .filter(time -> !isExpected(alert, time))
-                .forEach(time -> verdict.fail(alert + " fired without a cause", time.toString())));
+    firing.forEach((alert, times) ->
+        times.stream()
+            .filter(time -> !isExpected(alert, time))
+            .forEach(time -> verdict.fail(alert + " fired without a cause", time.toString())));
   }
 
   private boolean isExpected(String alert, Instant time) {

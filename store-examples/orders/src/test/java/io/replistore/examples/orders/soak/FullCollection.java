@@ -13,9 +13,7 @@ record FullCollection(double heapMib, long pauseMillis) {
     return LINE.matcher(log)
         .results()
         .reduce((earlier, later) -> later)
-        .map(
-            line ->
-                new FullCollection(
-                    Double.parseDouble(line.group(1)), Long.parseLong(line.group(2))));
+        .map(line ->
+            new FullCollection(Double.parseDouble(line.group(1)), Long.parseLong(line.group(2))));
   }
 }

@@ -130,11 +130,10 @@ final class Instance {
     process.destroy();
     await(name + " exits")
         .atMost(GRACE_PERIOD)
-        .until(
-            () -> {
-              recordCpu();
-              return !process.isAlive();
-            });
+        .until(() -> {
+          recordCpu();
+          return !process.isAlive();
+        });
     assertThat(process.exitValue()).as("exit code of %s", name).isEqualTo(TERMINATED);
   }
 

@@ -47,12 +47,11 @@ record Ledger(Map<String, List<Message>> shipped, Map<String, List<Message>> set
             .map(Instant::toString)
             .toList();
     judge("tick", ticks, settled, isInFault, verdict);
-    settled.forEach(
-        (due, messages) -> {
-          if (messages.get(0).time().isAfter(Instant.parse(due).plus(CATCH_UP))) {
-            verdict.fail("tick: late", due + " " + messages);
-          }
-        });
+    settled.forEach((due, messages) -> {
+      if (messages.get(0).time().isAfter(Instant.parse(due).plus(CATCH_UP))) {
+        verdict.fail("tick: late", due + " " + messages);
+      }
+    });
   }
 
   /** A fault may repeat a message, but two IDs mean that the work itself was done twice. */

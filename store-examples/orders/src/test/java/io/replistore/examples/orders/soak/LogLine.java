@@ -17,14 +17,13 @@ record LogLine(String instance, Instant time, String level, String logger, Strin
     return lines.stream()
         .map(FORMAT::matcher)
         .filter(Matcher::matches)
-        .map(
-            line ->
-                new LogLine(
-                    instance,
-                    OffsetDateTime.parse(line.group(1)).toInstant(),
-                    line.group(2),
-                    line.group(3),
-                    line.group(4)))
+        .map(line ->
+            new LogLine(
+                instance,
+                OffsetDateTime.parse(line.group(1)).toInstant(),
+                line.group(2),
+                line.group(3),
+                line.group(4)))
         .toList();
   }
 

@@ -22,10 +22,10 @@ record Plot(Timeline.Span run, List<Timeline.Span> faults) {
                   panel(curves.get(i))));
     }
     return """
-        <svg xmlns='http://www.w3.org/2000/svg' width='%s' height='%s' font-family='sans-serif' font-size='12'>
-        <rect width='100%%' height='100%%' fill='white'/>
-        %s</svg>
-        """
+    <svg xmlns='http://www.w3.org/2000/svg' width='%s' height='%s' font-family='sans-serif' font-size='12'>
+    <rect width='100%%' height='100%%' fill='white'/>
+    %s</svg>
+    """
         .formatted(2 * (WIDTH + GAP) + GAP / 2, (curves.size() + 1) / 2 * (HEIGHT + GAP), panels);
   }
 
@@ -33,24 +33,22 @@ record Plot(Timeline.Span run, List<Timeline.Span> faults) {
     long max = (long) Math.ceil(curve.max());
     String points =
         curve.points().subMap(run.from(), run.to()).entrySet().stream()
-            .map(
-                point ->
-                    x(point.getKey()) + "," + Math.round(HEIGHT * (1 - point.getValue() / max)))
+            .map(point ->
+                x(point.getKey()) + "," + Math.round(HEIGHT * (1 - point.getValue() / max)))
             .collect(Collectors.joining(" "));
     String shades =
         faults.stream()
-            .map(
-                fault ->
-                    "<rect x='%s' width='%s' height='%s' fill='#fdd'/>"
-                        .formatted(x(fault.from()), x(fault.to()) - x(fault.from()), HEIGHT))
+            .map(fault ->
+                "<rect x='%s' width='%s' height='%s' fill='#fdd'/>"
+                    .formatted(x(fault.from()), x(fault.to()) - x(fault.from()), HEIGHT))
             .collect(Collectors.joining());
     return """
-        %3$s<rect width='%1$s' height='%2$s' fill='none' stroke='#bbb'/>
-        <text y='-7' font-weight='bold'>%4$s</text>
-        <g text-anchor='end'><text x='-5' y='10'>%5$s</text><text x='-5' y='%2$s'>0</text>
-        <text x='%1$s' y='%2$s' dy='15'>%6$s min</text></g>
-        <polyline fill='none' stroke='#25c' points='%7$s'/>
-        """
+    %3$s<rect width='%1$s' height='%2$s' fill='none' stroke='#bbb'/>
+    <text y='-7' font-weight='bold'>%4$s</text>
+    <g text-anchor='end'><text x='-5' y='10'>%5$s</text><text x='-5' y='%2$s'>0</text>
+    <text x='%1$s' y='%2$s' dy='15'>%6$s min</text></g>
+    <polyline fill='none' stroke='#25c' points='%7$s'/>
+    """
         .formatted(
             WIDTH,
             HEIGHT,

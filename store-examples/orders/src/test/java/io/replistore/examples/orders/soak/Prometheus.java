@@ -78,11 +78,10 @@ final class Prometheus implements AutoCloseable {
     NavigableMap<Instant, Double> points = new TreeMap<>();
     series
         .required("values")
-        .forEach(
-            point ->
-                points.put(
-                    Instant.ofEpochSecond(point.get(0).asLong()),
-                    Double.valueOf(point.get(1).asString())));
+        .forEach(point ->
+            points.put(
+                Instant.ofEpochSecond(point.get(0).asLong()),
+                Double.valueOf(point.get(1).asString())));
     return points;
   }
 

@@ -66,13 +66,12 @@ final class Resources implements AutoCloseable {
     try {
       instance
           .collectGarbage()
-          .ifPresent(
-              collection -> {
-                collections.add(collection);
-                usageOf(instance).heap.put(Instant.now(), collection.heapMib());
-                latestHeap.put(instance, collection.heapMib());
-                heap.put(Instant.now(), Collections.max(latestHeap.values()));
-              });
+          .ifPresent(collection -> {
+            collections.add(collection);
+            usageOf(instance).heap.put(Instant.now(), collection.heapMib());
+            latestHeap.put(instance, collection.heapMib());
+            heap.put(Instant.now(), Collections.max(latestHeap.values()));
+          });
       sampleCHeap(instance, running);
     } catch (IOException e) {
       // A restart is replacing the GC log.

@@ -188,11 +188,10 @@ class RunbookTest {
   }
 
   private void awaitFlags() {
-    eventually(
-        () -> {
-          JsonNode flags = view("configurations?prefix=/flags/").requiredAt("/items/0");
-          assertThat(flags.get("inEffect")).isEqualTo(flags.required("revision"));
-        });
+    eventually(() -> {
+      JsonNode flags = view("configurations?prefix=/flags/").requiredAt("/items/0");
+      assertThat(flags.get("inEffect")).isEqualTo(flags.required("revision"));
+    });
   }
 
   private void order(String id) {
@@ -216,11 +215,10 @@ class RunbookTest {
     await()
         .atMost(Duration.ofMinutes(1))
         .pollInSameThread()
-        .untilAsserted(
-            () -> {
-              clock.advance(Duration.ofSeconds(1));
-              assertion.run();
-            });
+        .untilAsserted(() -> {
+          clock.advance(Duration.ofSeconds(1));
+          assertion.run();
+        });
   }
 
   private JsonNode view(String path) {

@@ -89,11 +89,10 @@ final class Schedule {
 
   /** Steps never overlap, so a slow one delays the next. */
   void run() {
-    steps.forEach(
-        (at, step) -> {
-          Timeline.sleep(Duration.between(Instant.now(), timeline.start.plus(at)));
-          step.run();
-        });
+    steps.forEach((at, step) -> {
+      Timeline.sleep(Duration.between(Instant.now(), timeline.start.plus(at)));
+      step.run();
+    });
     verdict.report(
         "minutes: %d; rolling deployments: %d; kills and pauses: %d"
             .formatted(

@@ -42,11 +42,10 @@ class Soak {
       try (Prometheus prometheus = new Prometheus(directory.resolve("prometheus"), fleet.all())) {
         Runtime.getRuntime()
             .addShutdownHook(
-                new Thread(
-                    () -> {
-                      prometheus.close();
-                      fleet.close();
-                    }));
+                new Thread(() -> {
+                  prometheus.close();
+                  fleet.close();
+                }));
         fleet.start();
         run(fleet, new Operator(fleet, image.secureHttp()), prometheus);
       }
@@ -63,15 +62,12 @@ class Soak {
   private static Optional<PlantedBug> bug() throws IOException {
     List<PlantedBug> all = PlantedBug.all();
     return Optional.ofNullable(System.getProperty("soak.bug"))
-        .map(
-            name ->
-                all.stream()
-                    .filter(bug -> bug.name().equals(name))
-                    .findAny()
-                    .orElseThrow(
-                        () ->
-                            new IllegalArgumentException(
-                                "soak.bug must be one of " + all + ": " + name)));
+        .map(name ->
+            all.stream()
+                .filter(bug -> bug.name().equals(name))
+                .findAny()
+                .orElseThrow(() ->
+                    new IllegalArgumentException("soak.bug must be one of " + all + ": " + name)));
   }
 
   private void run(Fleet fleet, Operator operator, Prometheus prometheus) throws IOException {

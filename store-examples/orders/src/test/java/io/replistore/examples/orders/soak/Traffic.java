@@ -50,16 +50,15 @@ final class Traffic implements AutoCloseable {
   private void arrive() {
     int number = placed.incrementAndGet();
     Instant due = Instant.now(); // The wait for a free thread counts as latency.
-    customers.execute(
-        () -> {
-          String id = "order-" + number;
-          String path = "/orders/" + id + "?amount=" + (1 + number * 37L % AMOUNT_MAX);
-          place(path, due);
-          if (number % REPEATING == 0) {
-            place(path, Instant.now());
-          }
-          accepted.put(id, Instant.now());
-        });
+    customers.execute(() -> {
+      String id = "order-" + number;
+      String path = "/orders/" + id + "?amount=" + (1 + number * 37L % AMOUNT_MAX);
+      place(path, due);
+      if (number % REPEATING == 0) {
+        place(path, Instant.now());
+      }
+      accepted.put(id, Instant.now());
+    });
   }
 
   private void place(String path, Instant due) {
@@ -102,10 +101,9 @@ final class Traffic implements AutoCloseable {
   void judge(Verdict verdict) {
     List<Call> graceful = callsWithoutFault();
     List<Call> failed = graceful.stream().filter(call -> !call.error().isEmpty()).toList();
-    failed.forEach(
-        call ->
-            verdict.fail(
-                "a call failed without a fault", timeline.at(call.end()) + " " + call.error()));
+    failed.forEach(call ->
+        verdict.fail(
+            "a call failed without a fault", timeline.at(call.end()) + " " + call.error()));
     verdict.report(
         "calls: %d; errors: %d during faults, %d otherwise"
             .formatted(

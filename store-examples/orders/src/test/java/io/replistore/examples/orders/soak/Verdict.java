@@ -28,11 +28,10 @@ final class Verdict {
   @Override
   public String toString() {
     List<String> lines = new ArrayList<>(figures);
-    failures.forEach(
-        (rule, examples) -> {
-          lines.add("FAILED: " + rule + " (" + examples.size() + "x)");
-          examples.stream().limit(EXAMPLES_MAX).forEach(example -> lines.add("  " + example));
-        });
+    failures.forEach((rule, examples) -> {
+      lines.add("FAILED: " + rule + " (" + examples.size() + "x)");
+      examples.stream().limit(EXAMPLES_MAX).forEach(example -> lines.add("  " + example));
+    });
     if (failures.isEmpty()) {
       lines.add("PASSED");
     }

@@ -19,15 +19,12 @@ final class Warnings {
       }
     }
     verdict.report("kinds of warnings and errors: " + kinds.size());
-    kinds.forEach(
-        (kind, lines) -> {
-          List<LogLine> outside =
-              lines.stream().filter(line -> !isInFault.test(line.time())).toList();
-          LogLine example = (outside.isEmpty() ? lines : outside).get(0);
-          verdict.report(
-              "  %dx, %d outside faults: %s (see %s at %s)"
-                  .formatted(
-                      lines.size(), outside.size(), kind, example.instance(), example.time()));
-        });
+    kinds.forEach((kind, lines) -> {
+      List<LogLine> outside = lines.stream().filter(line -> !isInFault.test(line.time())).toList();
+      LogLine example = (outside.isEmpty() ? lines : outside).get(0);
+      verdict.report(
+          "  %dx, %d outside faults: %s (see %s at %s)"
+              .formatted(lines.size(), outside.size(), kind, example.instance(), example.time()));
+    });
   }
 }

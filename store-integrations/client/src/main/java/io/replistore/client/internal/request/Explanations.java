@@ -86,9 +86,8 @@ record Explanations(
     TxnRequest txn = ((Op.Nested) request).request();
     return query
         .apply(conditions(txn), deadline)
-        .handle(
-            (result, unknown) ->
-                result == null ? candidates : taken(txn, result).filter(mayBeCause).toList())
+        .handle((result, unknown) ->
+            result == null ? candidates : taken(txn, result).filter(mayBeCause).toList())
         .thenCompose(taken -> explain(rejection, taken.isEmpty() ? candidates : taken, deadline));
   }
 
@@ -189,19 +188,17 @@ record Explanations(
     probe.requestProgress();
     CompletableFuture<?> unused =
         calls.pause(PROBE_TIMEOUT).thenRun(() -> oldest.complete(atLeast));
-    return oldest.thenApply(
-        revision -> {
-          probe.close();
-          return new CompactedException(requested, Collections.max(List.of(revision, atLeast)));
-        });
+    return oldest.thenApply(revision -> {
+      probe.close();
+      return new CompactedException(requested, Collections.max(List.of(revision, atLeast)));
+    });
   }
 
   private CompletableFuture<Boolean> leaseExists(LeaseId id, Deadline deadline) {
     return leases
         .timeToLive(id, false, deadline)
-        .handle(
-            (status, failure) ->
-                failure == null || !(Futures.cause(failure) instanceof LeaseNotFoundException));
+        .handle((status, failure) ->
+            failure == null || !(Futures.cause(failure) instanceof LeaseNotFoundException));
   }
 
   /** The first candidate that does not exist; the last one if all others do. */
@@ -213,11 +210,10 @@ record Explanations(
         : exists
             .apply(first)
             .exceptionally(failure -> true)
-            .thenCompose(
-                isThere ->
-                    isThere
-                        ? firstMissing(candidates.subList(1, candidates.size()), exists)
-                        : completedFuture(first));
+            .thenCompose(isThere ->
+                isThere
+                    ? firstMissing(candidates.subList(1, candidates.size()), exists)
+                    : completedFuture(first));
   }
 
   private static Stream<Op> ops(Op op) {

@@ -139,9 +139,8 @@ public final class KeyValueRequests {
                             Requests.range(read, kind == Kind.SERIALIZABLE),
                             KvPb.RangeResponse::getHeader),
                         deadline)
-                    .thenApply(
-                        response ->
-                            Responses.range(position.header(response.getHeader()), response)));
+                    .thenApply(response ->
+                        Responses.range(position.header(response.getHeader()), response)));
     return explained(result, read, deadline);
   }
 
@@ -198,11 +197,10 @@ public final class KeyValueRequests {
                 request,
                 KvPb.CompactionResponse::getHeader),
             deadline)
-        .exceptionallyCompose(
-            failure ->
-                explanations
-                    .ofCompaction(failure, revision)
-                    .thenCompose(CompletableFuture::failedFuture))
+        .exceptionallyCompose(failure ->
+            explanations
+                .ofCompaction(failure, revision)
+                .thenCompose(CompletableFuture::failedFuture))
         .thenApply(response -> new CompactResult(position.header(response.getHeader(), known)));
   }
 
@@ -220,11 +218,10 @@ public final class KeyValueRequests {
     long floor = Math.max(position.revision(), notOlderThan.value());
     CompletableFuture<R> first = attempt.apply(Kind.SERIALIZABLE);
     return first
-        .handle(
-            (result, failure) ->
-                failure == null
-                    ? result.revision().value() < floor
-                    : CallFailure.rejectionOf(failure) == Rejection.FUTURE_REVISION)
+        .handle((result, failure) ->
+            failure == null
+                ? result.revision().value() < floor
+                : CallFailure.rejectionOf(failure) == Rejection.FUTURE_REVISION)
         .thenCompose(
             isBehind -> isBehind ? readLinearizably(notOlderThan, deadline, attempt) : first);
   }
@@ -235,19 +232,17 @@ public final class KeyValueRequests {
     CompletableFuture<R> read = attempt.apply(Kind.READ);
     return notOlderThan.value() == 0
         ? read
-        : read.thenCompose(
-            result ->
-                result.revision().isBefore(notOlderThan)
-                    ? calls
-                        .pause(POLL)
-                        .thenCompose(done -> readLinearizably(notOlderThan, deadline, attempt))
-                    : CompletableFuture.completedFuture(result));
+        : read.thenCompose(result ->
+            result.revision().isBefore(notOlderThan)
+                ? calls
+                    .pause(POLL)
+                    .thenCompose(done -> readLinearizably(notOlderThan, deadline, attempt))
+                : CompletableFuture.completedFuture(result));
   }
 
   private <T> CompletableFuture<T> explained(
       CompletableFuture<T> result, Op op, Deadline deadline) {
-    return result.exceptionallyCompose(
-        failure ->
-            explanations.of(failure, op, deadline).thenCompose(CompletableFuture::failedFuture));
+    return result.exceptionallyCompose(failure ->
+        explanations.of(failure, op, deadline).thenCompose(CompletableFuture::failedFuture));
   }
 }

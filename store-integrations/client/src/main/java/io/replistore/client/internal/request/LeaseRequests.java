@@ -87,22 +87,20 @@ public final class LeaseRequests {
                     LeaseGrantResponse::getHeader)
                 .with(ofGrants, replies -> {}),
             deadline)
-        .handle(
-            (response, failure) -> {
-              if (failure != null) {
-                throw CallFailure.rejectionOf(failure) == Rejection.TTL_TOO_LARGE
-                    ? new InvalidDurationException(
-                        "ttl",
-                        ttl,
-                        Collections.min(
-                            List.of(limits.leaseTtlMax(), Duration.ofSeconds(seconds - 1))))
-                    : explained(failure, id);
-              }
-              return new Lease(
-                  position.header(response.getHeader(), known),
-                  LeaseId.of(response.getID()),
-                  Duration.ofSeconds(response.getTTL()));
-            });
+        .handle((response, failure) -> {
+          if (failure != null) {
+            throw CallFailure.rejectionOf(failure) == Rejection.TTL_TOO_LARGE
+                ? new InvalidDurationException(
+                    "ttl",
+                    ttl,
+                    Collections.min(List.of(limits.leaseTtlMax(), Duration.ofSeconds(seconds - 1))))
+                : explained(failure, id);
+          }
+          return new Lease(
+              position.header(response.getHeader(), known),
+              LeaseId.of(response.getID()),
+              Duration.ofSeconds(response.getTTL()));
+        });
   }
 
   /** The protocol has no condition, so a key that is attached after the check is deleted too. */
@@ -112,11 +110,10 @@ public final class LeaseRequests {
       return revoke(id, deadline);
     }
     return timeToLive(id, true, deadline)
-        .thenCompose(
-            status ->
-                status.keys().stream().allMatch(within::contains)
-                    ? revoke(id, deadline)
-                    : CompletableFuture.failedFuture(new LeaseKeysOutsideException(id, within)));
+        .thenCompose(status ->
+            status.keys().stream().allMatch(within::contains)
+                ? revoke(id, deadline)
+                : CompletableFuture.failedFuture(new LeaseKeysOutsideException(id, within)));
   }
 
   private CompletableFuture<LeaseRevoked> revoke(LeaseId id, Deadline deadline) {
@@ -204,13 +201,12 @@ public final class LeaseRequests {
     long known = position.revision();
     return calls
         .send(call, deadline)
-        .handle(
-            (response, failure) -> {
-              if (failure != null) {
-                throw explained(failure, id);
-              }
-              return result.apply(position.header(call.header().apply(response), known), response);
-            });
+        .handle((response, failure) -> {
+          if (failure != null) {
+            throw explained(failure, id);
+          }
+          return result.apply(position.header(call.header().apply(response), known), response);
+        });
   }
 
   private static StoreException explained(Throwable failure, LeaseId id) {

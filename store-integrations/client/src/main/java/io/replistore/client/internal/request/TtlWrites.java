@@ -38,22 +38,20 @@ final class TtlWrites {
       TxnRequest request, Deadline deadline, Function<TxnRequest, CompletableFuture<T>> write) {
     Supplier<CompletableFuture<T>> leased = () -> withLeases(request, deadline).thenCompose(write);
     return isSupported(deadline)
-        .thenCompose(
-            isSupported ->
-                isSupported ? unlessRejected(write.apply(request), leased) : leased.get());
+        .thenCompose(isSupported ->
+            isSupported ? unlessRejected(write.apply(request), leased) : leased.get());
   }
 
   /** Behind one address, or after a rollback, another server may get the write. */
   private <T> CompletableFuture<T> unlessRejected(
       CompletableFuture<T> write, Supplier<CompletableFuture<T>> otherwise) {
-    return write.exceptionallyCompose(
-        failure -> {
-          if (CallFailure.rejectionOf(failure) != Rejection.NO_KEY_TTL) {
-            return write;
-          }
-          remember(false);
-          return otherwise.get();
-        });
+    return write.exceptionallyCompose(failure -> {
+      if (CallFailure.rejectionOf(failure) != Rejection.NO_KEY_TTL) {
+        return write;
+      }
+      remember(false);
+      return otherwise.get();
+    });
   }
 
   private CompletableFuture<Boolean> isSupported(Deadline deadline) {
@@ -61,11 +59,10 @@ final class TtlWrites {
       return CompletableFuture.completedFuture(isConfirmed);
     }
     return Questions.ask(calls, ExtensionNames.KEY_TTL, "1", deadline)
-        .thenApply(
-            reply -> {
-              remember(reply.isPresent());
-              return reply.isPresent();
-            });
+        .thenApply(reply -> {
+          remember(reply.isPresent());
+          return reply.isPresent();
+        });
   }
 
   private void remember(boolean isSupported) {
@@ -81,19 +78,16 @@ final class TtlWrites {
     }
     return leases
         .grant(LeaseId.NONE, ttl.get(), deadline)
-        .exceptionally(
-            failure -> {
-              StoreException cause = Explanations.unexplained(failure);
-              throw cause instanceof IndeterminateException
-                  ? new UnavailableException(
-                      "the write was not sent, because its TTL got no lease", cause)
-                  : cause;
-            })
-        .thenCompose(
-            lease ->
-                withLeases(
-                    TxnPuts.map(
-                        request, put -> put.ttl().equals(ttl) ? put.lease(lease.id()) : put),
-                    deadline));
+        .exceptionally(failure -> {
+          StoreException cause = Explanations.unexplained(failure);
+          throw cause instanceof IndeterminateException
+              ? new UnavailableException(
+                  "the write was not sent, because its TTL got no lease", cause)
+              : cause;
+        })
+        .thenCompose(lease ->
+            withLeases(
+                TxnPuts.map(request, put -> put.ttl().equals(ttl) ? put.lease(lease.id()) : put),
+                deadline));
   }
 }

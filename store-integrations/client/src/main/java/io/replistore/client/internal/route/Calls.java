@@ -255,25 +255,23 @@ public final class Calls {
           .link()
           .track(call, /* isRepeatable= */ !call.kind().isWrite() || attempts.hasId(), attempt);
       CompletableFuture<?> unused =
-          attempt.whenComplete(
-              (response, failure) -> {
-                isInFlight = false;
-                if (failure instanceof CallFailure failed) {
-                  if (failed.rejection() == Rejection.TIMED_OUT
-                      && loop.nanos() - sentNanos >= TELLING_NANOS) {
-                    endpoint.onTimeout(connection);
-                  }
-                  onFailure(endpoint, connection, failed, headers.token());
-                } else {
-                  if (needsLeader) {
-                    endpoint.onResponse();
-                  }
-                  position.observe(
-                      call.header().apply(response), floor, call.kind().isLinearizable());
-                  finish();
-                  result.complete(response);
-                }
-              });
+          attempt.whenComplete((response, failure) -> {
+            isInFlight = false;
+            if (failure instanceof CallFailure failed) {
+              if (failed.rejection() == Rejection.TIMED_OUT
+                  && loop.nanos() - sentNanos >= TELLING_NANOS) {
+                endpoint.onTimeout(connection);
+              }
+              onFailure(endpoint, connection, failed, headers.token());
+            } else {
+              if (needsLeader) {
+                endpoint.onResponse();
+              }
+              position.observe(call.header().apply(response), floor, call.kind().isLinearizable());
+              finish();
+              result.complete(response);
+            }
+          });
     }
 
     private void onFailure(Endpoint endpoint, Connection over, CallFailure failure, String token) {

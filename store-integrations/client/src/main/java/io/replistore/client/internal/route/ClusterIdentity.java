@@ -19,11 +19,10 @@ record ClusterIdentity(long id, long history) {
   static Optional<ClusterIdentity> in(Map<String, String> replies) {
     return Optional.ofNullable(replies.get(ExtensionNames.CLUSTER))
         .filter(text -> text.matches("[0-9a-f]{32}"))
-        .map(
-            text ->
-                new ClusterIdentity(
-                    HexFormat.fromHexDigitsToLong(text, 0, 16),
-                    HexFormat.fromHexDigitsToLong(text, 16, 32)));
+        .map(text ->
+            new ClusterIdentity(
+                HexFormat.fromHexDigitsToLong(text, 0, 16),
+                HexFormat.fromHexDigitsToLong(text, 16, 32)));
   }
 
   boolean isKnown() {

@@ -35,11 +35,10 @@ final class ClusterVote {
   long leadOf(ClusterIdentity cluster) {
     long undecided =
         known()
-            .filter(
-                one ->
-                    cluster.mayBe(one)
-                        && !cluster.equals(one)
-                        && rivalsOf(cluster).anyMatch(one::mayBe))
+            .filter(one ->
+                cluster.mayBe(one)
+                    && !cluster.equals(one)
+                    && rivalsOf(cluster).anyMatch(one::mayBe))
             .count();
     return known().filter(cluster::mayBe).count() - undecided - rivalsOf(cluster).count();
   }

@@ -301,19 +301,18 @@ public final class Endpoint {
     Object identity = new Object();
     probing = identity;
     CompletableFuture<?> unused =
-        probed.whenComplete(
-            (done, error) -> {
-              if (!identity.equals(probing)) {
-                return; // Its connection has been replaced.
-              }
-              probing = null;
-              if (error == null) {
-                redialer.runIf(isLastResort());
-                observer.onChanged(this);
-              } else {
-                onProbeFailed(Futures.cause(error), known == null, hasServed.getAsBoolean());
-              }
-            });
+        probed.whenComplete((done, error) -> {
+          if (!identity.equals(probing)) {
+            return; // Its connection has been replaced.
+          }
+          probing = null;
+          if (error == null) {
+            redialer.runIf(isLastResort());
+            observer.onChanged(this);
+          } else {
+            onProbeFailed(Futures.cause(error), known == null, hasServed.getAsBoolean());
+          }
+        });
   }
 
   private BooleanSupplier servesFromNow(@Nullable Connection over) {
@@ -371,11 +370,10 @@ public final class Endpoint {
     return first
         .whenComplete((probe, error) -> recordCluster(error))
         .handle((probe, error) -> needsSecondProbe(error, token))
-        .thenCompose(
-            isNeeded ->
-                isNeeded
-                    ? logIn(over).thenCompose(done -> probeOnce(over, false))
-                    : first.thenCompose(probe -> accept(over, probe, floor, false)));
+        .thenCompose(isNeeded ->
+            isNeeded
+                ? logIn(over).thenCompose(done -> probeOnce(over, false))
+                : first.thenCompose(probe -> accept(over, probe, floor, false)));
   }
 
   /** The token is valid in only one cluster, but the endpoints of all must count in the vote. */
@@ -420,20 +418,18 @@ public final class Endpoint {
             Requests.txn(TxnRequest.when(), !isLinearizable),
             new Connection.Headers(true, login.token(), timeout, PROBE_EXTENSIONS),
             replies::putAll)
-        .whenComplete(
-            (response, error) -> {
-              if (error == null || CallFailure.rejectionOf(error).needsLogin()) {
-                adaptTimeout(transport.loop().nanos() - sentNanos);
-              }
-            })
-        .thenApply(
-            response ->
-                new Probe(
-                    response.getHeader(),
-                    Ticket.in(replies),
-                    replies.containsKey(ExtensionNames.STOPPING),
-                    replies.containsKey(ExtensionNames.UNREADY),
-                    replies.containsKey(ExtensionNames.SLOW)));
+        .whenComplete((response, error) -> {
+          if (error == null || CallFailure.rejectionOf(error).needsLogin()) {
+            adaptTimeout(transport.loop().nanos() - sentNanos);
+          }
+        })
+        .thenApply(response ->
+            new Probe(
+                response.getHeader(),
+                Ticket.in(replies),
+                replies.containsKey(ExtensionNames.STOPPING),
+                replies.containsKey(ExtensionNames.UNREADY),
+                replies.containsKey(ExtensionNames.SLOW)));
   }
 
   private void adaptTimeout(long latencyNanos) {
@@ -538,11 +534,10 @@ public final class Endpoint {
     @Override
     public CompletableFuture<Boolean> serves(Connection candidate) {
       return send(candidate, false, CONNECT_TIMEOUT)
-          .handle(
-              (probe, error) ->
-                  error == null
-                      ? !probe.isStopping() && !probe.isUnready()
-                      : CallFailure.rejectionOf(error).needsLogin());
+          .handle((probe, error) ->
+              error == null
+                  ? !probe.isStopping() && !probe.isUnready()
+                  : CallFailure.rejectionOf(error).needsLogin());
     }
 
     @Override

@@ -59,13 +59,12 @@ final class Link {
     long id = nextId++;
     inFlight.put(id, new Attempt(call, isRepeatable, loop.nanos(), response));
     CompletableFuture<?> unused =
-        response.whenComplete(
-            (result, failure) -> {
-              inFlight.remove(id);
-              while (!waiting.isEmpty() && !isFull()) {
-                waiting.remove().run();
-              }
-            });
+        response.whenComplete((result, failure) -> {
+          inFlight.remove(id);
+          while (!waiting.isEmpty() && !isFull()) {
+            waiting.remove().run();
+          }
+        });
   }
 
   /**

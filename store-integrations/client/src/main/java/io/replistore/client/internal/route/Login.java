@@ -99,27 +99,24 @@ public final class Login {
         responds(connection)
             .thenCompose(isUp -> isUp ? timesOut(connection, checked) : NO)
             .thenCompose(isStuck -> isStuck ? responds(connection) : NO)
-            .thenAccept(
-                isAtFault -> {
-                  checking.remove(connection);
-                  if (isAtFault) {
-                    invalidate(checked, Rejection.TOKEN);
-                  }
-                });
+            .thenAccept(isAtFault -> {
+              checking.remove(connection);
+              if (isAtFault) {
+                invalidate(checked, Rejection.TOKEN);
+              }
+            });
   }
 
   private static CompletableFuture<Boolean> responds(Connection connection) {
     return probe(connection, "", CHECK_TIMEOUT.dividedBy(3))
-        .handle(
-            (response, failure) ->
-                failure == null || CallFailure.rejectionOf(failure) == Rejection.NO_USER);
+        .handle((response, failure) ->
+            failure == null || CallFailure.rejectionOf(failure) == Rejection.NO_USER);
   }
 
   private static CompletableFuture<Boolean> timesOut(Connection connection, String token) {
     return probe(connection, token, CHECK_TIMEOUT)
-        .handle(
-            (response, failure) ->
-                failure != null && CallFailure.rejectionOf(failure) == Rejection.TIMED_OUT);
+        .handle((response, failure) ->
+            failure != null && CallFailure.rejectionOf(failure) == Rejection.TIMED_OUT);
   }
 
   private static CompletableFuture<?> probe(Connection connection, String token, Duration timeout) {
@@ -184,14 +181,13 @@ public final class Login {
     }
     CompletableFuture<?> unused =
         probe(connection, "", TIMEOUT_MIN)
-            .whenComplete(
-                (response, failure) -> {
-                  if (failure != null && CallFailure.rejectionOf(failure) == Rejection.TIMED_OUT) {
-                    login.completeExceptionally(failure);
-                  } else {
-                    loop.schedule(TIMEOUT_MIN, () -> failIfSilent(connection, login));
-                  }
-                });
+            .whenComplete((response, failure) -> {
+              if (failure != null && CallFailure.rejectionOf(failure) == Rejection.TIMED_OUT) {
+                login.completeExceptionally(failure);
+              } else {
+                loop.schedule(TIMEOUT_MIN, () -> failIfSilent(connection, login));
+              }
+            });
   }
 
   private static AuthenticateRequest request(User credentials) {

@@ -107,15 +107,14 @@ final class Redialer {
     CompletableFuture<?> unused =
         owner
             .serves(candidate)
-            .thenAccept(
-                serves -> {
-                  if (candidates.remove(candidate) && serves) {
-                    stop();
-                    owner.adopt(candidate);
-                  } else {
-                    candidate.close();
-                  }
-                });
+            .thenAccept(serves -> {
+              if (candidates.remove(candidate) && serves) {
+                stop();
+                owner.adopt(candidate);
+              } else {
+                candidate.close();
+              }
+            });
   }
 
   void stop() {

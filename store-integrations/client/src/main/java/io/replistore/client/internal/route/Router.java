@@ -102,11 +102,10 @@ public final class Router implements Endpoint.Observer {
     return current == null || current.ticket() != null
         ? current
         : endpoints.values().stream()
-            .filter(
-                one ->
-                    one.state() == Endpoint.State.SERVING
-                        && !one.isSuspect()
-                        && one.connection() != null)
+            .filter(one ->
+                one.state() == Endpoint.State.SERVING
+                    && !one.isSuspect()
+                    && one.connection() != null)
             .filter(one -> one.cluster().equals(position.cluster()))
             .findFirst()
             .orElse(current);
@@ -315,10 +314,8 @@ public final class Router implements Endpoint.Observer {
     Target target = failed.address().target();
     boolean wasUsable =
         endpoints.values().stream()
-            .anyMatch(
-                one ->
-                    one.address().target().equals(target)
-                        && position.cluster().mayBe(one.cluster()));
+            .anyMatch(one ->
+                one.address().target().equals(target) && position.cluster().mayBe(one.cluster()));
     if (!wasUsable && warned.add(target)) {
       log.warn(
           "an endpoint has not been usable since the start endpoint={} reason={}",

@@ -135,20 +135,18 @@ public final class Watchers implements WatchStream.Observer {
 
   /** Creates or cancels the server's watch, as the watcher's state requires. */
   void update(RemoteWatcher watcher) {
-    onLoop(
-        () -> {
-          connect();
-          place(watcher);
-        });
+    onLoop(() -> {
+      connect();
+      place(watcher);
+    });
   }
 
   void requestProgress(RemoteWatcher watcher) {
-    onLoop(
-        () -> {
-          if (!watcher.mailbox().isEnding()) {
-            progress.add(watcher, true);
-          }
-        });
+    onLoop(() -> {
+      if (!watcher.mailbox().isEnding()) {
+        progress.add(watcher, true);
+      }
+    });
   }
 
   private void reportIfIdle(RemoteWatcher watcher, Duration interval) {

@@ -50,10 +50,8 @@ class GrpcConnectionTest {
       connection = transport.connect(address, () -> {}).join();
       Connection.Headers headers = new Connection.Headers(true, "", Duration.ofMinutes(1));
       outcome =
-          onLoop(
-                  () ->
-                      connection.call(
-                          KVGrpc.getPutMethod(), PutRequest.getDefaultInstance(), headers))
+          onLoop(() ->
+                  connection.call(KVGrpc.getPutMethod(), PutRequest.getDefaultInstance(), headers))
               .handle((response, failure) -> CallFailure.rejectionOf(failure));
       server = listener.accept();
     }

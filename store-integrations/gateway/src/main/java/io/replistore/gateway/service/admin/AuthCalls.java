@@ -156,12 +156,11 @@ public final class AuthCalls {
       AuthenticateRequest request, Caller caller) {
     return authenticator
         .authenticate(request.getName(), request.getPassword())
-        .thenApply(
-            token ->
-                AuthenticateResponse.newBuilder()
-                    .setHeader(context.header(caller))
-                    .setToken(token)
-                    .build());
+        .thenApply(token ->
+            AuthenticateResponse.newBuilder()
+                .setHeader(context.header(caller))
+                .setToken(token)
+                .build());
   }
 
   private static AuthStatusResponse status(Users users) {
@@ -220,10 +219,9 @@ public final class AuthCalls {
   private CompletableFuture<Header> deleteRole(AuthRoleDeleteRequest request, Caller caller) {
     requireWhole(caller);
     return apply(UserChanges.deleteRole(request.getRole(), USERS_AT_A_TIME), caller)
-        .thenCompose(
-            header ->
-                authenticator.users().now().role(request.getRole()).isPresent()
-                    ? deleteRole(request, caller)
-                    : CompletableFuture.completedFuture(header));
+        .thenCompose(header ->
+            authenticator.users().now().role(request.getRole()).isPresent()
+                ? deleteRole(request, caller)
+                : CompletableFuture.completedFuture(header));
   }
 }

@@ -53,34 +53,30 @@ public final class ClusterCalls {
   }
 
   private CompletableFuture<MemberListResponse> list(MemberListRequest request, Caller caller) {
-    return context.blocking(
-        () -> {
-          List<Member> members =
-              request.getLinearizable()
-                  ? caller.store().cluster().membership().list()
-                  : caller.store().cluster().members();
-          Known known =
-              context.metadata().read(o -> request.getLinearizable() ? o : o.serializable());
-          return MemberListResponse.newBuilder()
-              .setHeader(context.header(caller))
-              .addAllMembers(messages(members, known, caller))
-              .build();
-        });
+    return context.blocking(() -> {
+      List<Member> members =
+          request.getLinearizable()
+              ? caller.store().cluster().membership().list()
+              : caller.store().cluster().members();
+      Known known = context.metadata().read(o -> request.getLinearizable() ? o : o.serializable());
+      return MemberListResponse.newBuilder()
+          .setHeader(context.header(caller))
+          .addAllMembers(messages(members, known, caller))
+          .build();
+    });
   }
 
   private CompletableFuture<MemberAddResponse> add(MemberAddRequest request, Caller caller) {
     String address = address(request.getPeerURLsList());
-    return context.blocking(
-        () -> {
-          Cluster cluster = caller.store().cluster();
-          Invitation made =
-              context.pendingMembers().invite(address, request.getIsLearner(), cluster);
-          return MemberAddResponse.newBuilder()
-              .setHeader(context.header(caller))
-              .setMember(message(made))
-              .addAllMembers(messages(cluster.members(), caller))
-              .build();
-        });
+    return context.blocking(() -> {
+      Cluster cluster = caller.store().cluster();
+      Invitation made = context.pendingMembers().invite(address, request.getIsLearner(), cluster);
+      return MemberAddResponse.newBuilder()
+          .setHeader(context.header(caller))
+          .setMember(message(made))
+          .addAllMembers(messages(cluster.members(), caller))
+          .build();
+    });
   }
 
   private CompletableFuture<MemberRemoveResponse> remove(
@@ -153,17 +149,16 @@ public final class ClusterCalls {
 
   /** Runs a call that names a member. The application may have removed that one meanwhile. */
   private <T> CompletableFuture<T> ofMember(Caller caller, Supplier<T> call) {
-    return context.blocking(
-        () -> {
-          try {
-            return call.get();
-          } catch (MemberRemovedException e) {
-            // If this member was the one removed, other members can respond.
-            throw e.member().equals(caller.store().cluster().self())
-                ? e
-                : EtcdStatus.MEMBER_NOT_FOUND.exception();
-          }
-        });
+    return context.blocking(() -> {
+      try {
+        return call.get();
+      } catch (MemberRemovedException e) {
+        // If this member was the one removed, other members can respond.
+        throw e.member().equals(caller.store().cluster().self())
+            ? e
+            : EtcdStatus.MEMBER_NOT_FOUND.exception();
+      }
+    });
   }
 
   private MemberId member(long id, Caller caller) {

@@ -146,27 +146,25 @@ public final class MaintenanceCalls {
   }
 
   private CompletableFuture<HashResponse> hash(HashRequest request, Caller caller) {
-    return context.blocking(
-        () -> {
-          StoreHash hash = hash(caller, 0);
-          return HashResponse.newBuilder()
-              .setHeader(context.header(hash.header()))
-              .setHash(Long.hashCode(hash.hash()))
-              .build();
-        });
+    return context.blocking(() -> {
+      StoreHash hash = hash(caller, 0);
+      return HashResponse.newBuilder()
+          .setHeader(context.header(hash.header()))
+          .setHash(Long.hashCode(hash.hash()))
+          .build();
+    });
   }
 
   private CompletableFuture<HashKVResponse> hashKeyValues(HashKVRequest request, Caller caller) {
-    return context.blocking(
-        () -> {
-          StoreHash hash = hash(caller, request.getRevision());
-          return HashKVResponse.newBuilder()
-              .setHeader(context.header(hash.header()))
-              .setHash(Long.hashCode(hash.hash()))
-              .setCompactRevision(hash.compactRevision().map(Revision::value).orElse(-1L))
-              .setHashRevision(hash.at().value())
-              .build();
-        });
+    return context.blocking(() -> {
+      StoreHash hash = hash(caller, request.getRevision());
+      return HashKVResponse.newBuilder()
+          .setHeader(context.header(hash.header()))
+          .setHash(Long.hashCode(hash.hash()))
+          .setCompactRevision(hash.compactRevision().map(Revision::value).orElse(-1L))
+          .setHashRevision(hash.at().value())
+          .build();
+    });
   }
 
   private static StoreHash hash(Caller caller, long revision) {
@@ -176,17 +174,16 @@ public final class MaintenanceCalls {
 
   private CompletableFuture<MoveLeaderResponse> moveLeader(
       MoveLeaderRequest request, Caller caller) {
-    return context.blocking(
-        () -> {
-          MemberId target =
-              caller.store().cluster().members().stream()
-                  .map(Member::id)
-                  .filter(member -> context.identity().id(member) == request.getTargetID())
-                  .findFirst()
-                  .orElseThrow(EtcdStatus.BAD_LEADER::exception);
-          caller.store().cluster().transferLeadership(target);
-          return MoveLeaderResponse.getDefaultInstance();
-        });
+    return context.blocking(() -> {
+      MemberId target =
+          caller.store().cluster().members().stream()
+              .map(Member::id)
+              .filter(member -> context.identity().id(member) == request.getTargetID())
+              .findFirst()
+              .orElseThrow(EtcdStatus.BAD_LEADER::exception);
+      caller.store().cluster().transferLeadership(target);
+      return MoveLeaderResponse.getDefaultInstance();
+    });
   }
 
   /** As in etcd, cancelling succeeds even if there is nothing to cancel. */

@@ -47,11 +47,10 @@ final class SnapshotStream implements Call.Requests<SnapshotRequest> {
               send(permit);
               return true;
             })
-        .exceptionally(
-            failure -> {
-              responses.fail(failure);
-              return false;
-            });
+        .exceptionally(failure -> {
+          responses.fail(failure);
+          return false;
+        });
   }
 
   private void send(Permit permit) {

@@ -117,12 +117,11 @@ public final class ResponseQueue<A extends Message> {
     budget.await(
         () -> {
           AtomicBoolean isKept = new AtomicBoolean(true);
-          next.accept(
-              () -> {
-                if (isKept.compareAndSet(true, false)) {
-                  budget.addWaiting(-SendBudget.STREAM_MAX);
-                }
-              });
+          next.accept(() -> {
+            if (isKept.compareAndSet(true, false)) {
+              budget.addWaiting(-SendBudget.STREAM_MAX);
+            }
+          });
         },
         () -> fail(EtcdStatus.TOO_MANY_REQUESTS.exception()));
   }

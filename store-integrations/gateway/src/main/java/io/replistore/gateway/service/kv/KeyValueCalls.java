@@ -129,20 +129,17 @@ public final class KeyValueCalls {
         request.getPhysical()
             // Removing old versions may take long. Finding a leader must not.
             ? CancellableFuture.of(context.led(caller))
-                .then(
-                    led ->
-                        FencedWrite.commit(
-                            caller,
-                            (store, timeout) ->
-                                store
-                                    .kv()
-                                    .compact(
-                                        revision,
-                                        o -> o.physically().timeout(caller.clientTimeout()))))
+                .then(led ->
+                    FencedWrite.commit(
+                        caller,
+                        (store, timeout) ->
+                            store
+                                .kv()
+                                .compact(
+                                    revision, o -> o.physically().timeout(caller.clientTimeout()))))
             : FencedWrite.commit(
                 caller, (store, timeout) -> store.kv().compact(revision, o -> o.timeout(timeout)));
-    return compacted.thenApply(
-        result ->
-            CompactionResponse.newBuilder().setHeader(context.header(result.header())).build());
+    return compacted.thenApply(result ->
+        CompactionResponse.newBuilder().setHeader(context.header(result.header())).build());
   }
 }

@@ -75,11 +75,10 @@ public final class RangeStream implements Call.Requests<RangeRequest> {
     if (unsupported != null) {
       throw unsupported.exception();
     }
-    responses.onFlow(
-        full -> {
-          isFull = full;
-          resume();
-        });
+    responses.onFlow(full -> {
+      isFull = full;
+      resume();
+    });
     Permit permit =
         Permit.granted(
             context.authenticator(), caller, access -> Permissions.check(request, access));
@@ -116,33 +115,31 @@ public final class RangeStream implements Call.Requests<RangeRequest> {
   }
 
   private void measure(RangeCursor cursor, long before, IntConsumer then) {
-    schedule(
-        () -> {
-          long bytes = before + cursor.next().build().getSerializedSize();
-          if (bytes > Integer.MAX_VALUE) {
-            throw new ResponseTooLargeException(Integer.MAX_VALUE, bytes); // protobuf's limit
-          } else if (cursor.hasNext()) {
-            measure(cursor, bytes, then);
-          } else {
-            then.accept((int) bytes);
-          }
-        });
+    schedule(() -> {
+      long bytes = before + cursor.next().build().getSerializedSize();
+      if (bytes > Integer.MAX_VALUE) {
+        throw new ResponseTooLargeException(Integer.MAX_VALUE, bytes); // protobuf's limit
+      } else if (cursor.hasNext()) {
+        measure(cursor, bytes, then);
+      } else {
+        then.accept((int) bytes);
+      }
+    });
   }
 
   private void send(RangeCursor cursor, RangeResponse summary) {
-    schedule(
-        () -> {
-          RangeResponse.Builder part = cursor.next();
-          responses.send(
-              RangeStreamResponse.newBuilder()
-                  .setRangeResponse(cursor.hasNext() ? part : part.mergeFrom(summary))
-                  .build());
-          if (cursor.hasNext()) {
-            send(cursor, summary);
-          } else {
-            responses.end();
-          }
-        });
+    schedule(() -> {
+      RangeResponse.Builder part = cursor.next();
+      responses.send(
+          RangeStreamResponse.newBuilder()
+              .setRangeResponse(cursor.hasNext() ? part : part.mergeFrom(summary))
+              .build());
+      if (cursor.hasNext()) {
+        send(cursor, summary);
+      } else {
+        responses.end();
+      }
+    });
   }
 
   private void schedule(Runnable step) {

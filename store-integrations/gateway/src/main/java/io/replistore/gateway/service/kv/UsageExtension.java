@@ -50,12 +50,11 @@ final class UsageExtension {
     if (keys.isEmpty() || prefixLength > keys.start().length()) {
       return plain;
     }
-    return plain.thenCompose(
-        response ->
-            caller
-                .permit()
-                .after(context.blocking(() -> source.usage(keys, prefixLength)))
-                .thenApply(usage -> respond(response, usage, caller)));
+    return plain.thenCompose(response ->
+        caller
+            .permit()
+            .after(context.blocking(() -> source.usage(keys, prefixLength)))
+            .thenApply(usage -> respond(response, usage, caller)));
   }
 
   private static TxnResponse respond(TxnResponse plain, Usage usage, Caller caller) {

@@ -65,13 +65,12 @@ public final class LeaseCalls {
               AsyncLeases leases = RecipeExtensions.withReserve(caller, store).leases();
               return id.isNone() ? leases.grant(ttl) : leases.grant(id, ttl);
             });
-    return granted.thenApply(
-        lease ->
-            LeaseGrantResponse.newBuilder()
-                .setHeader(context.header(lease.header()))
-                .setID(lease.id().value())
-                .setTTL(seconds(lease.ttl()))
-                .build());
+    return granted.thenApply(lease ->
+        LeaseGrantResponse.newBuilder()
+            .setHeader(context.header(lease.header()))
+            .setID(lease.id().value())
+            .setTTL(seconds(lease.ttl()))
+            .build());
   }
 
   private CompletableFuture<LeaseRevokeResponse> revoke(LeaseRevokeRequest request, Caller caller) {
@@ -80,11 +79,8 @@ public final class LeaseCalls {
     return FencedWrite.commit(
             caller,
             (store, timeout) -> store.leases().revoke(id, caller.permit().access().writableSpan()))
-        .thenApply(
-            revoked ->
-                LeaseRevokeResponse.newBuilder()
-                    .setHeader(context.header(revoked.header()))
-                    .build());
+        .thenApply(revoked ->
+            LeaseRevokeResponse.newBuilder().setHeader(context.header(revoked.header())).build());
   }
 
   /** Renews a lease. An unknown lease is not an error: its TTL is 0. */
@@ -95,22 +91,20 @@ public final class LeaseCalls {
             .async()
             .leases()
             .keepAlive(LeaseId.of(request.getID()))
-            .thenApply(
-                lease ->
-                    LeaseKeepAliveResponse.newBuilder()
-                        .setHeader(context.header(lease.header()))
-                        .setID(request.getID())
-                        .setTTL(seconds(lease.ttl()))
-                        .build()),
+            .thenApply(lease ->
+                LeaseKeepAliveResponse.newBuilder()
+                    .setHeader(context.header(lease.header()))
+                    .setID(request.getID())
+                    .setTTL(seconds(lease.ttl()))
+                    .build()),
         () ->
             context
                 .position(caller)
-                .thenApply(
-                    header ->
-                        LeaseKeepAliveResponse.newBuilder()
-                            .setHeader(context.header(header))
-                            .setID(request.getID())
-                            .build()));
+                .thenApply(header ->
+                    LeaseKeepAliveResponse.newBuilder()
+                        .setHeader(context.header(header))
+                        .setID(request.getID())
+                        .build()));
   }
 
   private CompletableFuture<LeaseTimeToLiveResponse> timeToLive(
@@ -120,22 +114,20 @@ public final class LeaseCalls {
             .async()
             .leases()
             .timeToLive(LeaseId.of(request.getID()))
-            .thenCompose(
-                status ->
-                    caller
-                        .permit()
-                        .confirm()
-                        .thenApply(granted -> known(request, status, caller.permit().access()))),
+            .thenCompose(status ->
+                caller
+                    .permit()
+                    .confirm()
+                    .thenApply(granted -> known(request, status, caller.permit().access()))),
         () ->
             context
                 .position(caller)
-                .thenApply(
-                    header ->
-                        LeaseTimeToLiveResponse.newBuilder()
-                            .setHeader(context.header(header))
-                            .setID(request.getID())
-                            .setTTL(-1)
-                            .build()));
+                .thenApply(header ->
+                    LeaseTimeToLiveResponse.newBuilder()
+                        .setHeader(context.header(header))
+                        .setID(request.getID())
+                        .setTTL(-1)
+                        .build()));
   }
 
   private LeaseTimeToLiveResponse known(

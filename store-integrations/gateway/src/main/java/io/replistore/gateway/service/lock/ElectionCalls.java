@@ -53,15 +53,12 @@ public final class ElectionCalls {
     KeyQueue queue = new KeyQueue(Wire.key(request.getName()), caller);
     Bytes value = Wire.bytes(request.getValue());
     return CancellableFuture.of(queue.join(LeaseId.of(request.getLease()), value))
-        .then(
-            place ->
-                CancellableFuture.of(withValue(place, value, caller))
-                    .then(
-                        changed ->
-                            new LockWaiter(
-                                    queue, caller, place, EtcdStatus.LEASE_NOT_FOUND::exception)
-                                .begin())
-                    .map(header -> elected(request, place, header)));
+        .then(place ->
+            CancellableFuture.of(withValue(place, value, caller))
+                .then(changed ->
+                    new LockWaiter(queue, caller, place, EtcdStatus.LEASE_NOT_FOUND::exception)
+                        .begin())
+                .map(header -> elected(request, place, header)));
   }
 
   /** Campaigning again with the same lease keeps the position, and may update the value. */
@@ -91,13 +88,10 @@ public final class ElectionCalls {
   private CompletableFuture<ProclaimResponse> proclaim(ProclaimRequest request, Caller caller) {
     Place place = place(request.hasLeader(), request.getLeader());
     return FencedWrite.commit(caller, proclamation(place, Wire.bytes(request.getValue())))
-        .thenApply(
-            result -> {
-              requireLeader(result);
-              return ProclaimResponse.newBuilder()
-                  .setHeader(context.header(result.header()))
-                  .build();
-            });
+        .thenApply(result -> {
+          requireLeader(result);
+          return ProclaimResponse.newBuilder().setHeader(context.header(result.header())).build();
+        });
   }
 
   private static void requireLeader(TxnResult result) {
@@ -109,9 +103,8 @@ public final class ElectionCalls {
   private CompletableFuture<ResignResponse> resign(ResignRequest request, Caller caller) {
     Place place = place(request.hasLeader(), request.getLeader());
     return FencedWrite.commit(caller, place.removal())
-        .thenApply(
-            result ->
-                ResignResponse.newBuilder().setHeader(context.header(result.header())).build());
+        .thenApply(result ->
+            ResignResponse.newBuilder().setHeader(context.header(result.header())).build());
   }
 
   private static Place place(boolean isGiven, LeaderKey leader) {

@@ -35,25 +35,22 @@ public final class LockCalls {
   private CompletableFuture<LockResponse> lock(LockRequest request, Caller caller) {
     KeyQueue queue = new KeyQueue(Wire.key(request.getName()), caller);
     return CancellableFuture.of(queue.join(LeaseId.of(request.getLease()), Bytes.empty()))
-        .then(
-            place ->
-                CancellableFuture.of(
-                        new LockWaiter(queue, caller, place, EtcdStatus.SESSION_EXPIRED::exception)
-                            .begin())
-                    .map(
-                        header ->
-                            LockResponse.newBuilder()
-                                .setHeader(context.header(header))
-                                .setKey(Wire.bytes(place.key()))
-                                .build()));
+        .then(place ->
+            CancellableFuture.of(
+                    new LockWaiter(queue, caller, place, EtcdStatus.SESSION_EXPIRED::exception)
+                        .begin())
+                .map(header ->
+                    LockResponse.newBuilder()
+                        .setHeader(context.header(header))
+                        .setKey(Wire.bytes(place.key()))
+                        .build()));
   }
 
   private CompletableFuture<UnlockResponse> unlock(UnlockRequest request, Caller caller) {
     KeyRange key = KeyRange.single(Wire.key(request.getKey()));
     return FencedWrite.commit(
             caller, false, (store, timeout) -> store.kv().delete(key, o -> o.timeout(timeout)))
-        .thenApply(
-            result ->
-                UnlockResponse.newBuilder().setHeader(context.header(result.header())).build());
+        .thenApply(result ->
+            UnlockResponse.newBuilder().setHeader(context.header(result.header())).build());
   }
 }

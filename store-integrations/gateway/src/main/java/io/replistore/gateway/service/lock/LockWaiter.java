@@ -110,16 +110,14 @@ final class LockWaiter extends CompletableFuture<Header> {
 
   private <T> void follow(CompletableFuture<T> response, Consumer<T> next) {
     response
-        .thenAccept(
-            result -> {
-              if (!isDone()) {
-                next.accept(result);
-              }
-            })
-        .exceptionally(
-            failure -> {
-              completeExceptionally(failure);
-              return null;
-            });
+        .thenAccept(result -> {
+          if (!isDone()) {
+            next.accept(result);
+          }
+        })
+        .exceptionally(failure -> {
+          completeExceptionally(failure);
+          return null;
+        });
   }
 }

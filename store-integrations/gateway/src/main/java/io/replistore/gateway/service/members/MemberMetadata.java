@@ -122,12 +122,10 @@ public final class MemberMetadata {
   public Subscription follow(Supplier<List<String>> urls, DelayedExecutor delayed) {
     return store
         .cluster()
-        .addMembershipListener(
-            members -> {
-              delayed.in(0, () -> attempt(() -> read(o -> o.serializable()), delayed));
-              delayed.in(
-                  calm.toMillis(), () -> attempt(() -> writeUrls(members, urls.get()), delayed));
-            });
+        .addMembershipListener(members -> {
+          delayed.in(0, () -> attempt(() -> read(o -> o.serializable()), delayed));
+          delayed.in(calm.toMillis(), () -> attempt(() -> writeUrls(members, urls.get()), delayed));
+        });
   }
 
   private static void attempt(Runnable action, DelayedExecutor delayed) {

@@ -94,11 +94,10 @@ public final class PendingMembers {
   /** Rejects the promotion of a member that has not joined yet. */
   public void requireNone(long id) {
     open(id)
-        .ifPresent(
-            announced -> {
-              throw (announced.isLearner() ? EtcdStatus.LEARNER_BEHIND : EtcdStatus.NOT_LEARNER)
-                  .exception();
-            });
+        .ifPresent(announced -> {
+          throw (announced.isLearner() ? EtcdStatus.LEARNER_BEHIND : EtcdStatus.NOT_LEARNER)
+              .exception();
+        });
   }
 
   private Optional<Invitation> open(long id) {

@@ -301,16 +301,15 @@ final class ClientWatch {
       if (!(events.events() instanceof StoredList)) {
         return send(EventFragments.of(events, fragments, Long.MAX_VALUE));
       }
-      return responses.makeLarge(
-          bytesMax -> {
-            List<EventFragments.Part> parts = EventFragments.of(events, fragments, bytesMax);
-            if (!parts.isEmpty()) {
-              return send(parts);
-            }
-            leave();
-            end(WatchResponse.newBuilder().setCancelReason(TOO_LARGE), Revision.ZERO);
-            return true;
-          });
+      return responses.makeLarge(bytesMax -> {
+        List<EventFragments.Part> parts = EventFragments.of(events, fragments, bytesMax);
+        if (!parts.isEmpty()) {
+          return send(parts);
+        }
+        leave();
+        end(WatchResponse.newBuilder().setCancelReason(TOO_LARGE), Revision.ZERO);
+        return true;
+      });
     }
 
     private boolean send(List<EventFragments.Part> parts) {

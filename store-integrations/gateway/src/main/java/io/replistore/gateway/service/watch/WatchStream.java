@@ -62,11 +62,10 @@ public final class WatchStream implements Call.Requests<WatchRequest> {
           context
               .position(caller)
               .thenAccept(header -> create(request.getCreateRequest(), header))
-              .exceptionally(
-                  failure -> {
-                    responses.fail(failure);
-                    return null;
-                  });
+              .exceptionally(failure -> {
+                responses.fail(failure);
+                return null;
+              });
       case CANCEL_REQUEST -> {
         cancel(request.getCancelRequest().getWatchId());
         yield DONE;
@@ -140,11 +139,10 @@ public final class WatchStream implements Call.Requests<WatchRequest> {
     // Before the first event can come.
     responses.send(created.setWatchId(id).build());
     watch.open(caller.store(), request, now.revision());
-    permit.whenRevoked(
-        reason -> {
-          watches.remove(id, watch);
-          watch.cancel(context.header(caller), WatchMessages.reason(reason));
-        });
+    permit.whenRevoked(reason -> {
+      watches.remove(id, watch);
+      watch.cancel(context.header(caller), WatchMessages.reason(reason));
+    });
     if (isClosed) {
       watch.close();
     }

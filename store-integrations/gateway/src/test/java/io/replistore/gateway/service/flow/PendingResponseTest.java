@@ -23,11 +23,10 @@ class PendingResponseTest {
     PendingResponse pending = responded(held);
     pending.forget();
     await()
-        .until(
-            () -> {
-              System.gc();
-              return held.get(0).get() == null;
-            });
+        .until(() -> {
+          System.gc();
+          return held.get(0).get() == null;
+        });
     pending.cancel();
   }
 

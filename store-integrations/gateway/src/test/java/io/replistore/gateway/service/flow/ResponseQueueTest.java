@@ -159,12 +159,11 @@ public class ResponseQueueTest {
     List<Subscription> rooms = new ArrayList<>();
     boolean isBuilt =
         stream(new ArrayList<>())
-            .makeLarge(
-                bytesMax -> {
-                  assertThat(responses.makeLarge(any -> true)).isFalse();
-                  responses.awaitBudget(rooms::add);
-                  return rooms.isEmpty();
-                });
+            .makeLarge(bytesMax -> {
+              assertThat(responses.makeLarge(any -> true)).isFalse();
+              responses.awaitBudget(rooms::add);
+              return rooms.isEmpty();
+            });
     assertThat(isBuilt).isTrue();
     assertThat(rooms).hasSize(1);
     assertThat(responses.makeLarge(any -> true)).isTrue();

@@ -45,20 +45,19 @@ public abstract class AdminExtension {
       @Nullable String after,
       @Nullable String limit,
       @Nullable String namespace) {
-    return respond(
-        () -> {
-          Route route = Route.find(AdminViews.ROUTES, view);
-          Parameters request =
-              new Parameters(route)
-                  .with("name", name)
-                  .with("kind", kind)
-                  .with("revision", revision)
-                  .with("prefix", prefix)
-                  .with("after", after)
-                  .with("limit", limit)
-                  .with("namespace", namespace);
-          return handle(route, security, request);
-        });
+    return respond(() -> {
+      Route route = Route.find(AdminViews.ROUTES, view);
+      Parameters request =
+          new Parameters(route)
+              .with("name", name)
+              .with("kind", kind)
+              .with("revision", revision)
+              .with("prefix", prefix)
+              .with("after", after)
+              .with("limit", limit)
+              .with("namespace", namespace);
+      return handle(route, security, request);
+    });
   }
 
   /**

@@ -50,13 +50,12 @@ public record ApplicationState(ReplicatedStore store, Jobs jobs) {
     store
         .monitoring()
         .rejectedConfigurations()
-        .forEach(
-            (prefix, rejection) ->
-                rejected.put(
-                    prefix.utf8(),
-                    Map.of(
-                        "revision", rejection.revision().value(),
-                        "reason", reason(prefix, rejection.cause()))));
+        .forEach((prefix, rejection) ->
+            rejected.put(
+                prefix.utf8(),
+                Map.of(
+                    "revision", rejection.revision().value(),
+                    "reason", reason(prefix, rejection.cause()))));
     return rejected;
   }
 

@@ -40,12 +40,9 @@ record Caller(KeyValueStore kv, Admin admin, ValueMask mask) {
       }
     }
     return kv.stream(KeyRange.prefix(prefix), RangeOptions::serializable)
-        .anyMatch(
-            one ->
-                isSecret(
-                    prefix,
-                    one.key().slice(prefix.length(), one.key().length()).utf8(),
-                    one.value()));
+        .anyMatch(one ->
+            isSecret(
+                prefix, one.key().slice(prefix.length(), one.key().length()).utf8(), one.value()));
   }
 
   private boolean isSecret(Bytes prefix, String name, Bytes value) {

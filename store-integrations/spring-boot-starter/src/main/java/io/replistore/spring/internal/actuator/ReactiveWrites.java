@@ -38,23 +38,18 @@ public final class ReactiveWrites implements WebFilter {
       return chain.filter(exchange);
     }
     Mono<Void> write =
-        Mono.defer(
-            () ->
-                CrossSiteCheck.rejects(method, request.getHeaders()::getFirst)
-                    ? reject(exchange.getResponse())
-                    : chain.filter(exchange));
+        Mono.defer(() ->
+            CrossSiteCheck.rejects(method, request.getHeaders()::getFirst)
+                ? reject(exchange.getResponse())
+                : chain.filter(exchange));
     return exchange
         .getPrincipal()
         .map(Principal::getName)
         .defaultIfEmpty("")
-        .flatMap(
-            user ->
-                write.doFinally(
-                    end ->
-                        AdminExtension.logWrite(
-                            method + " " + request.getPath(),
-                            user,
-                            status(exchange.getResponse()))));
+        .flatMap(user ->
+            write.doFinally(end ->
+                AdminExtension.logWrite(
+                    method + " " + request.getPath(), user, status(exchange.getResponse()))));
   }
 
   /** 0 if there is no response yet, after an exception or a disconnect. */

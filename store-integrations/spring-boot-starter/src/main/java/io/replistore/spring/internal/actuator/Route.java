@@ -21,14 +21,13 @@ record Route(
     return routes.stream()
         .filter(route -> route.path.equals(path))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new Rejection(
-                    Rejection.NOT_FOUND,
-                    "unknown path '"
-                        + path
-                        + "'; use one of "
-                        + routes.stream().map(Route::path).toList()));
+        .orElseThrow(() ->
+            new Rejection(
+                Rejection.NOT_FOUND,
+                "unknown path '"
+                    + path
+                    + "'; use one of "
+                    + routes.stream().map(Route::path).toList()));
   }
 
   boolean accepts(String name) {

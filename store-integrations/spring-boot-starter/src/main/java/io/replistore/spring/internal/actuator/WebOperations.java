@@ -45,11 +45,10 @@ public class WebOperations extends AdminExtension {
       ListableBeanFactory beans = Objects.requireNonNull(context.getBeanFactory());
       return Stream.of(beans.getBeanNamesForType(Object.class, true, false))
           .map(name -> beans.findAnnotationOnBean(name, EndpointWebExtension.class, false))
-          .noneMatch(
-              found ->
-                  found != null
-                      && (found.endpoint() == ReplistoreEndpoint.class
-                          || found.endpoint() == ClientEndpoint.class));
+          .noneMatch(found ->
+              found != null
+                  && (found.endpoint() == ReplistoreEndpoint.class
+                      || found.endpoint() == ClientEndpoint.class));
     }
   }
 }

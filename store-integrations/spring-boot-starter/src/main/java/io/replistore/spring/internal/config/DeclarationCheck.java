@@ -116,11 +116,10 @@ record DeclarationCheck(
       ConfigurationPropertyName parent, Predicate<ConfigurationPropertySource> filter) {
     return StreamSupport.stream(sources.spliterator(), false)
         .filter(filter)
-        .flatMap(
-            one ->
-                one instanceof IterableConfigurationPropertySource names
-                    ? names.stream()
-                    : Stream.empty())
+        .flatMap(one ->
+            one instanceof IterableConfigurationPropertySource names
+                ? names.stream()
+                : Stream.empty())
         .filter(parent::isAncestorOf);
   }
 }

@@ -35,14 +35,12 @@ record DeclaredProperty(String name, Bindable<?> target, boolean isAssigned) {
             .orElseGet(() -> BindConstructorProvider.DEFAULT.getBindConstructor(type, false));
     if (constructor != null) {
       return Stream.of(constructor.getParameters())
-          .map(
-              one ->
-                  new DeclaredProperty(
-                      one.getName(),
-                      Bindable.of(
-                              ResolvableType.forMethodParameter(MethodParameter.forParameter(one)))
-                          .withAnnotations(one.getAnnotations()),
-                      true))
+          .map(one ->
+              new DeclaredProperty(
+                  one.getName(),
+                  Bindable.of(ResolvableType.forMethodParameter(MethodParameter.forParameter(one)))
+                      .withAnnotations(one.getAnnotations()),
+                  true))
           .toList();
     }
     return ofAccessors(type);

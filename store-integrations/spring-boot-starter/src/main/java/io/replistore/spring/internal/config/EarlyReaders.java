@@ -47,11 +47,10 @@ final class EarlyReaders {
   EarlyReaders(
       Map<String, List<PropertySource<?>>> sourcesByName, List<PropertySource<?>> sources) {
     this.sources = sources;
-    sourcesByName.forEach(
-        (name, then) ->
-            lookups
-                .computeIfAbsent(StoredInputs.relaxed(name), unused -> new ArrayList<>())
-                .add(new Lookup(name, then)));
+    sourcesByName.forEach((name, then) ->
+        lookups
+            .computeIfAbsent(StoredInputs.relaxed(name), unused -> new ArrayList<>())
+            .add(new Lookup(name, then)));
   }
 
   /** Call just before the environment gets the stored values. */

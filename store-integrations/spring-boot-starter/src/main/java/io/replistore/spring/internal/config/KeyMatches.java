@@ -141,12 +141,11 @@ final class KeyMatches {
     return names.stream()
         .filter(ConfigurationPropertyName::isValid)
         .findFirst()
-        .orElseGet(
-            () ->
-                StoredInputs.relaxed(
-                        names.get(0).contains("[")
-                            ? names.get(0)
-                            : DataObjectPropertyName.toDashedForm(names.get(0)))
-                    .toString());
+        .orElseGet(() ->
+            StoredInputs.relaxed(
+                    names.get(0).contains("[")
+                        ? names.get(0)
+                        : DataObjectPropertyName.toDashedForm(names.get(0)))
+                .toString());
   }
 }

@@ -58,9 +58,8 @@ final class LifeCycles {
             .anyMatch(one -> one.isAssignableFrom(type))
         || Stream.of(ReflectionUtils.getAllDeclaredMethods(type))
             .map(MergedAnnotations::from)
-            .anyMatch(
-                one ->
-                    one.isPresent("jakarta.annotation.PreDestroy")
-                        || one.isPresent("javax.annotation.PreDestroy"));
+            .anyMatch(one ->
+                one.isPresent("jakarta.annotation.PreDestroy")
+                    || one.isPresent("javax.annotation.PreDestroy"));
   }
 }

@@ -115,13 +115,12 @@ final class ListGaps extends AbstractBindHandler {
             .toArray();
     if (used.length > 0 && used[used.length - 1] >= used.length) {
       Map<String, String> newNames = new HashMap<>();
-      indexes.forEach(
-          (property, index) -> {
-            int position = Arrays.binarySearch(used, Long.parseLong(index.group()));
-            newNames.put(
-                property,
-                property.substring(0, index.start()) + position + property.substring(index.end()));
-          });
+      indexes.forEach((property, index) -> {
+        int position = Arrays.binarySearch(used, Long.parseLong(index.group()));
+        newNames.put(
+            property,
+            property.substring(0, index.start()) + position + property.substring(index.end()));
+      });
       throw new GapException(newNames);
     }
   }

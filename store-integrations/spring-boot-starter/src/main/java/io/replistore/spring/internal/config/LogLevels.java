@@ -54,16 +54,15 @@ final class LogLevels {
   /** Expands groups. The level of a logger takes precedence over that of its group. */
   private Map<String, LogLevel> byLogger(Map<String, LogLevel> levels) {
     Map<String, LogLevel> loggers = new HashMap<>();
-    levels.forEach(
-        (name, level) -> {
-          LoggerGroup group = groups.get(name);
-          if (group != null && group.hasMembers()) {
-            group.getMembers().forEach(member -> loggers.putIfAbsent(member, level));
-          } else {
-            boolean isRoot = name.equalsIgnoreCase(LoggingSystem.ROOT_LOGGER_NAME);
-            loggers.put(isRoot ? LoggingSystem.ROOT_LOGGER_NAME : name, level);
-          }
-        });
+    levels.forEach((name, level) -> {
+      LoggerGroup group = groups.get(name);
+      if (group != null && group.hasMembers()) {
+        group.getMembers().forEach(member -> loggers.putIfAbsent(member, level));
+      } else {
+        boolean isRoot = name.equalsIgnoreCase(LoggingSystem.ROOT_LOGGER_NAME);
+        loggers.put(isRoot ? LoggingSystem.ROOT_LOGGER_NAME : name, level);
+      }
+    });
     return loggers;
   }
 

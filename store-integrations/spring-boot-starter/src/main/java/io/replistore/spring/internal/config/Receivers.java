@@ -51,12 +51,11 @@ final class Receivers {
   Predicate<String> ofFailedBeans(List<Throwable> causes, StoredInputs inputs) {
     Optional<String> created =
         causes.stream()
-            .flatMap(
-                cause ->
-                    Stream.ofNullable(
-                        cause instanceof BeanCreationException creation
-                            ? creation.getBeanName()
-                            : null))
+            .flatMap(cause ->
+                Stream.ofNullable(
+                    cause instanceof BeanCreationException creation
+                        ? creation.getBeanName()
+                        : null))
             .reduce((outer, inner) -> inner);
     // No exception has the bean's name if its life cycle, a runner or a listener fails.
     Stream<ConfiguredBean> failed =

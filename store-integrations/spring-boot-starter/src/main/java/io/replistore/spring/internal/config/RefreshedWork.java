@@ -130,14 +130,12 @@ public final class RefreshedWork
   }
 
   private void replaceDestroyed() {
-    destroyed.forEach(
-        (name, onReplaced) -> {
-          // A worker without a destroy method is still running.
-          if (workers.hasOpenWork(name)
-              || CloudRefresh.attempt(name, () -> context.getBean(name))) {
-            endReplacement(name, onReplaced);
-          }
-        });
+    destroyed.forEach((name, onReplaced) -> {
+      // A worker without a destroy method is still running.
+      if (workers.hasOpenWork(name) || CloudRefresh.attempt(name, () -> context.getBean(name))) {
+        endReplacement(name, onReplaced);
+      }
+    });
   }
 
   private void endReplacement(String name, Runnable onReplaced) {
@@ -148,17 +146,15 @@ public final class RefreshedWork
 
   private List<String> problems() {
     return destroyed.keySet().stream()
-        .map(
-            name ->
-                ScopedProxyUtils.isScopedTarget(name)
-                    ? ScopedProxyUtils.getOriginalBeanName(name)
-                    : name)
-        .map(
-            name ->
-                "bean "
-                    + name
-                    + " was destroyed by a refresh and has not been replaced; if the log"
-                    + " has \"cannot refresh beans\", correct the cause and refresh again")
+        .map(name ->
+            ScopedProxyUtils.isScopedTarget(name)
+                ? ScopedProxyUtils.getOriginalBeanName(name)
+                : name)
+        .map(name ->
+            "bean "
+                + name
+                + " was destroyed by a refresh and has not been replaced; if the log"
+                + " has \"cannot refresh beans\", correct the cause and refresh again")
         .toList();
   }
 

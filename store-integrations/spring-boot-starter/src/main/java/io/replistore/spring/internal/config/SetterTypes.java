@@ -65,10 +65,7 @@ record SetterTypes(Binder binder, Iterable<ConfigurationPropertySource> sources)
   /** Spring Boot may choose another overload, whose type accepts the value. */
   private static boolean isOverloaded(Class<?> type, Method setter) {
     return Stream.of(type.getMethods())
-        .anyMatch(
-            other ->
-                other.getName().equals(setter.getName())
-                    && !other.isBridge()
-                    && !other.equals(setter));
+        .anyMatch(other ->
+            other.getName().equals(setter.getName()) && !other.isBridge() && !other.equals(setter));
   }
 }

@@ -137,13 +137,12 @@ final class StorePropertiesReader implements RequiredConfigReader<Map<String, Ob
     boolean onlyHoldsProperties =
         ofClass != null || (isValidated && !AutoCloseable.class.isAssignableFrom(type));
     Trial setters =
-        trial(
-            (binder, sources) -> {
-              if (!bound.ignoreInvalidFields()) {
-                new SetterTypes(binder, ConfigurationPropertySources.from(sources))
-                    .check(ConfigurationPropertyName.of(bound.prefix()), type);
-              }
-            });
+        trial((binder, sources) -> {
+          if (!bound.ignoreInvalidFields()) {
+            new SetterTypes(binder, ConfigurationPropertySources.from(sources))
+                .check(ConfigurationPropertyName.of(bound.prefix()), type);
+          }
+        });
     if (!onlyHoldsProperties || !canInstantiate(type, definition)) {
       trials.add(setters);
     } else if (LifeCycles.needsCleanup(type, definition)) {
@@ -178,9 +177,8 @@ final class StorePropertiesReader implements RequiredConfigReader<Map<String, Ob
     for (InjectedValue value : InjectedValue.of(type, definition.getResolvedFactoryMethod())) {
       misspellings.declarePlaceholders(value.expression());
       if (isCreatedAtStartup) {
-        trials.add(
-            (stored, sources) ->
-                value.problems(new BoundValues(sources), beans.getTypeConverter()));
+        trials.add((stored, sources) ->
+            value.problems(new BoundValues(sources), beans.getTypeConverter()));
       }
     }
   }

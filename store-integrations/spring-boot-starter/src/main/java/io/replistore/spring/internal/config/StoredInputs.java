@@ -56,12 +56,11 @@ final class StoredInputs {
     ConfigurationPropertyName parent = relaxed(prefix);
     List<ConfigurationPropertyName> referenced = referencedFrom(textsWithPlaceholders(prefix));
     Map<String, Object> inputs = new HashMap<>(stored);
-    storedNames.forEach(
-        (text, name) -> {
-          if (!contains(parent, name) && !referenced.contains(name)) {
-            inputs.remove(text);
-          }
-        });
+    storedNames.forEach((text, name) -> {
+      if (!contains(parent, name) && !referenced.contains(name)) {
+        inputs.remove(text);
+      }
+    });
     return inputs;
   }
 
@@ -112,11 +111,10 @@ final class StoredInputs {
 
   Stream<ConfigurationPropertyName> namesBelow(ConfigurationPropertyName prefix) {
     return StreamSupport.stream(adapted.spliterator(), false)
-        .flatMap(
-            source ->
-                source instanceof IterableConfigurationPropertySource names
-                    ? names.stream()
-                    : Stream.empty())
+        .flatMap(source ->
+            source instanceof IterableConfigurationPropertySource names
+                ? names.stream()
+                : Stream.empty())
         .filter(prefix::isAncestorOf);
   }
 

@@ -84,13 +84,9 @@ final class StoredProperties {
     this(
         prefix,
         values.names().stream()
-            .map(
-                name ->
-                    new Entry(
-                        name,
-                        root + dotted(name),
-                        values.find(name).orElseThrow(),
-                        keepsWhitespace))
+            .map(name ->
+                new Entry(
+                    name, root + dotted(name), values.find(name).orElseThrow(), keepsWhitespace))
             .toList(),
         root);
   }

@@ -97,12 +97,11 @@ record Suspects(List<String> named, List<String> received, boolean isOutage) {
             .collect(Collectors.toSet());
     return new Suspects(
         changed.stream()
-            .filter(
-                name ->
-                    names.contains(StoredInputs.relaxed(name))
-                        || quotes(text, name)
-                        || (isSuspectUnnamed.test(name)
-                            && stored.value(name).filter(value -> shows(text, value)).isPresent()))
+            .filter(name ->
+                names.contains(StoredInputs.relaxed(name))
+                    || quotes(text, name)
+                    || (isSuspectUnnamed.test(name)
+                        && stored.value(name).filter(value -> shows(text, value)).isPresent()))
             .toList(),
         received,
         false);

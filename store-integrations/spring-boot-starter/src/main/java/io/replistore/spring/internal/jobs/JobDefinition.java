@@ -54,11 +54,10 @@ record JobDefinition(JobScope scope, Duration catchUp, Duration runTimeout) {
       }
       return parse(text)
           .filter(duration -> duration.compareTo(Duration.ZERO) > 0)
-          .orElseThrow(
-              () ->
-                  new IllegalStateException(
-                      "%s has %s = \"%s\", which is not a positive whole number with a unit; write it like \"30m\" or \"PT6H\", or leave it empty"
-                          .formatted(JobMethods.label(kind), attribute, text)));
+          .orElseThrow(() ->
+              new IllegalStateException(
+                  "%s has %s = \"%s\", which is not a positive whole number with a unit; write it like \"30m\" or \"PT6H\", or leave it empty"
+                      .formatted(JobMethods.label(kind), attribute, text)));
     }
 
     /** Spring would read a bare number as milliseconds. */

@@ -72,13 +72,12 @@ record JobScheduler(TaskScheduler target, JobCatalog catalog) implements TaskSch
   }
 
   private Runnable onlyIfOwned(SpringTask job) {
-    return job.inPlaceOfTask(
-        () -> {
-          if (catalog.runsSchedules()
-              && catalog.ownershipOf(job.method()).filter(Ownership::awaitHold).isPresent()) {
-            job.runnable().run();
-          }
-        });
+    return job.inPlaceOfTask(() -> {
+      if (catalog.runsSchedules()
+          && catalog.ownershipOf(job.method()).filter(Ownership::awaitHold).isPresent()) {
+        job.runnable().run();
+      }
+    });
   }
 
   @Override
@@ -123,11 +122,10 @@ record JobScheduler(TaskScheduler target, JobCatalog catalog) implements TaskSch
   private Optional<ScheduledFuture<?>> start(
       Runnable task, BiFunction<SpringTask, JobSetup, JobRunner> create) {
     return jobOf(task)
-        .flatMap(
-            job ->
-                catalog.runsSchedules()
-                    ? catalog.jobs().schedule(job, catalog.definitionOf(job.method()), create)
-                    : Optional.of(JobFuture.idle()));
+        .flatMap(job ->
+            catalog.runsSchedules()
+                ? catalog.jobs().schedule(job, catalog.definitionOf(job.method()), create)
+                : Optional.of(JobFuture.idle()));
   }
 
   private Optional<SpringTask> jobOf(Runnable task) {

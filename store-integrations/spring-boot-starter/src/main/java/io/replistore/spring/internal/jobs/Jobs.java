@@ -276,11 +276,10 @@ public final class Jobs
   /** The status of each partition group, sorted by name. Never blocks. */
   public Map<String, GroupStatus> groupStatuses() {
     Map<String, GroupStatus> statuses = new TreeMap<>();
-    groups.forEach(
-        all ->
-            all.registry()
-                .joined()
-                .forEach(group -> statuses.put(group.scope().name(), group.groupStatus())));
+    groups.forEach(all ->
+        all.registry()
+            .joined()
+            .forEach(group -> statuses.put(group.scope().name(), group.groupStatus())));
     return statuses;
   }
 

@@ -92,10 +92,9 @@ public final class PartitionScheduling extends ScheduledAnnotationBeanPostProces
             () -> context,
             Objects.requireNonNullElse(
                 registrar.getObservationRegistry(), ObservationRegistry.NOOP))
-        .observe(
-            () -> {
-              ReflectionUtils.invokeMethod(method, target, new Object[1]);
-              context.setComplete(true);
-            });
+        .observe(() -> {
+          ReflectionUtils.invokeMethod(method, target, new Object[1]);
+          context.setComplete(true);
+        });
   }
 }

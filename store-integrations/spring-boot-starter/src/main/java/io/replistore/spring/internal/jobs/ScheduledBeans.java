@@ -83,12 +83,11 @@ public final class ScheduledBeans {
 
   private synchronized List<Object> targetsOf(String name) {
     List<Object> targets = new ArrayList<>();
-    byTarget.forEach(
-        (target, instance) -> {
-          if (instance.name().equals(name)) {
-            targets.add(target);
-          }
-        });
+    byTarget.forEach((target, instance) -> {
+      if (instance.name().equals(name)) {
+        targets.add(target);
+      }
+    });
     return targets;
   }
 }

@@ -99,10 +99,9 @@ final class SpringInternals {
             .filter(
                 one -> one.getName().equals(name) && one.getParameterCount() == arguments.length)
             .findAny()
-            .orElseThrow(
-                () ->
-                    new IllegalStateException(
-                        "with this version of Spring, a @Bean method must declare the class that has the @OnPartitions method as its return type"));
+            .orElseThrow(() ->
+                new IllegalStateException(
+                    "with this version of Spring, a @Bean method must declare the class that has the @OnPartitions method as its return type"));
     ReflectionUtils.makeAccessible(method);
     ReflectionUtils.invokeMethod(method, processor, arguments);
   }

@@ -79,18 +79,17 @@ record SpringTask(TaskScheduler scheduler, Runnable runnable, Class<?> type, Met
     CompletableFuture<?> unused = ready.thenAccept(onReady);
     AtomicBoolean hasRun = new AtomicBoolean();
     Runnable once =
-        inPlaceOfTask(
-            () -> {
-              try {
-                if (!hasRun.getAndSet(true)) {
-                  work.run();
-                }
-              } catch (Throwable e) {
-                failed.complete(null);
-                throw e;
-              }
-              ready.complete(Optional.empty());
-            });
+        inPlaceOfTask(() -> {
+          try {
+            if (!hasRun.getAndSet(true)) {
+              work.run();
+            }
+          } catch (Throwable e) {
+            failed.complete(null);
+            throw e;
+          }
+          ready.complete(Optional.empty());
+        });
     Future<?> task;
     if (isFixedDelay) {
       // With virtual threads, only tasks of this kind share one thread, and exclude each other.

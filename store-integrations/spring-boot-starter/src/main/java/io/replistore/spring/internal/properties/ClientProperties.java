@@ -36,23 +36,22 @@ public final class ClientProperties {
 
   static void rejectMemberProperties(Map<String, String> texts) {
     new TreeMap<>(texts)
-        .forEach(
-            (property, text) -> {
-              if (text.isEmpty() || Options.applies(property, StoreKind.CLIENT)) {
-                return;
-              }
-              if (Options.isLenient(property)) {
-                log.warn("ignoring {}, which is a property of a member", property);
-                return;
-              }
-              Matcher connection = CONNECTION.matcher(property);
-              throw new InvalidConfigException(
-                  property,
-                  text,
-                  "is a property of a member, but replistore.mode is \"client\"; "
-                      + (connection.matches()
-                          ? "use " + SECTION + connection.group(1)
-                          : "remove it, or set it to an empty value"));
-            });
+        .forEach((property, text) -> {
+          if (text.isEmpty() || Options.applies(property, StoreKind.CLIENT)) {
+            return;
+          }
+          if (Options.isLenient(property)) {
+            log.warn("ignoring {}, which is a property of a member", property);
+            return;
+          }
+          Matcher connection = CONNECTION.matcher(property);
+          throw new InvalidConfigException(
+              property,
+              text,
+              "is a property of a member, but replistore.mode is \"client\"; "
+                  + (connection.matches()
+                      ? "use " + SECTION + connection.group(1)
+                      : "remove it, or set it to an empty value"));
+        });
   }
 }

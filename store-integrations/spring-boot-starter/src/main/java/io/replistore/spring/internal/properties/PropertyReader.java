@@ -78,12 +78,11 @@ public final class PropertyReader {
     Function<InvalidConfigException, WrittenProperties> retry =
         failure -> read(environment, reader.ignore(failure, ignored));
     try {
-      types.forEach(
-          (name, type) -> {
-            if (!ignored.contains(name)) {
-              reader.read(name, type);
-            }
-          });
+      types.forEach((name, type) -> {
+        if (!ignored.contains(name)) {
+          reader.read(name, type);
+        }
+      });
     } catch (InvalidConfigException e) {
       return retry.apply(e);
     }
@@ -120,10 +119,9 @@ public final class PropertyReader {
   private boolean isSetByApplication(ConfigurationPropertyName name) {
     return StreamSupport.stream(sources.spliterator(), false)
         .filter(source -> !UnknownProperties.isShared(source))
-        .anyMatch(
-            source ->
-                source.getConfigurationProperty(name) != null
-                    || source.getConfigurationProperty(name.append("[0]")) != null);
+        .anyMatch(source ->
+            source.getConfigurationProperty(name) != null
+                || source.getConfigurationProperty(name.append("[0]")) != null);
   }
 
   /** The trimmed value of a single property; empty if it is unset or blank. */
@@ -242,13 +240,11 @@ public final class PropertyReader {
       keys(source, name).forEach(key -> keys.put(key, spelling(key, name.getNumberOfElements())));
     }
     List<String> entries = new ArrayList<>();
-    keys.forEach(
-        (key, member) ->
-            entries.add(
-                member
-                    + "="
-                    + ValueFormats.unquote(
-                        binder.bind(key, Bindable.of(String.class)).orElse(""))));
+    keys.forEach((key, member) ->
+        entries.add(
+            member
+                + "="
+                + ValueFormats.unquote(binder.bind(key, Bindable.of(String.class)).orElse(""))));
     return entries;
   }
 

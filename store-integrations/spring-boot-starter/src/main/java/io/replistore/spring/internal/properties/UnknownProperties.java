@@ -38,12 +38,11 @@ record UnknownProperties(Map<String, Class<?>> known, Set<String> set) {
 
   private boolean isKnown(ConfigurationPropertyName name) {
     return known.keySet().stream()
-        .anyMatch(
-            property -> {
-              ConfigurationPropertyName other = ConfigurationPropertyName.of(property);
-              return other.equals(name)
-                  || (known.get(property) == List.class && isItem(property, other, name));
-            });
+        .anyMatch(property -> {
+          ConfigurationPropertyName other = ConfigurationPropertyName.of(property);
+          return other.equals(name)
+              || (known.get(property) == List.class && isItem(property, other, name));
+        });
   }
 
   private static boolean isItem(

@@ -29,20 +29,19 @@ public record WrittenProperties(
    * {@code prefixes}. Only checked for those in use: a test in memory mode has no {@code POD_NAME}.
    */
   public void requireExpanded(String... prefixes) {
-    texts.forEach(
-        (property, text) -> {
-          if (List.of(prefixes).stream().noneMatch(property::startsWith)) {
-            return;
-          }
-          if (text.contains("${")) {
-            throw new InvalidConfigException(
-                property, text, "has an unresolved placeholder; define it or give it a default");
-          }
-          if (text.startsWith("~")) {
-            throw new InvalidConfigException(
-                property, text, "starts with ~, which only a shell expands; use ${user.home}");
-          }
-        });
+    texts.forEach((property, text) -> {
+      if (List.of(prefixes).stream().noneMatch(property::startsWith)) {
+        return;
+      }
+      if (text.contains("${")) {
+        throw new InvalidConfigException(
+            property, text, "has an unresolved placeholder; define it or give it a default");
+      }
+      if (text.startsWith("~")) {
+        throw new InvalidConfigException(
+            property, text, "starts with ~, which only a shell expands; use ${user.home}");
+      }
+    });
   }
 
   /** The properties in the form that fills a builder. */

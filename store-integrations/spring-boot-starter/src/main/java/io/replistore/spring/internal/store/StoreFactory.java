@@ -122,14 +122,13 @@ public final class StoreFactory {
   private ReplicatedStore openInMemory() {
     written.requireExpanded("replistore.backup.");
     try {
-      return InMemoryStore.create(
-          defaults ->
-              written
-                  .settings()
-                  .applyTo(
-                      InMemoryOptions.class,
-                      defaults.autoCompaction(HISTORY_DEFAULT),
-                      defaults.limits()));
+      return InMemoryStore.create(defaults ->
+          written
+              .settings()
+              .applyTo(
+                  InMemoryOptions.class,
+                  defaults.autoCompaction(HISTORY_DEFAULT),
+                  defaults.limits()));
     } catch (InvalidConfigException e) {
       throw written.translate(e, "replistore.");
     }

@@ -37,10 +37,9 @@ public final class StoreFailureAnalyzer extends AbstractFailureAnalyzer<StoreExc
 
   private static boolean isOfStoreBean(Throwable failure) {
     return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-        .anyMatch(
-            cause ->
-                cause instanceof BeanCreationException creation
-                    && STORE_BEAN.equals(creation.getBeanName()));
+        .anyMatch(cause ->
+            cause instanceof BeanCreationException creation
+                && STORE_BEAN.equals(creation.getBeanName()));
   }
 
   private static String actionFor(StoreException cause) {

@@ -68,10 +68,9 @@ class ConfigStartupTest {
 
     assertThat(failure == null ? null : failure.getClass())
         .isEqualTo(waits ? null : TimeoutException.class);
-    assertThatThrownBy(
-            () ->
-                ConfigStartup.await(
-                    new CompletableFuture<>(), cluster, () -> 0, Duration.ZERO, Duration.ZERO))
+    assertThatThrownBy(() ->
+            ConfigStartup.await(
+                new CompletableFuture<>(), cluster, () -> 0, Duration.ZERO, Duration.ZERO))
         .as("a member that never catches up")
         .isInstanceOf(TimeoutException.class);
   }
@@ -100,14 +99,13 @@ class ConfigStartupTest {
     try (ReplicatedStore store = InMemoryStore.create()) {
       LongSupplier progress = () -> Math.min(polls.incrementAndGet(), 4);
 
-      assertThatThrownBy(
-              () ->
-                  ConfigStartup.await(
-                      new CompletableFuture<>(),
-                      store.cluster(),
-                      progress,
-                      Duration.ZERO,
-                      Duration.ZERO))
+      assertThatThrownBy(() ->
+              ConfigStartup.await(
+                  new CompletableFuture<>(),
+                  store.cluster(),
+                  progress,
+                  Duration.ZERO,
+                  Duration.ZERO))
           .isInstanceOf(TimeoutException.class);
     }
 

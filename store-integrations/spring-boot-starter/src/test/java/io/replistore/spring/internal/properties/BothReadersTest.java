@@ -111,11 +111,10 @@ class BothReadersTest {
               forms.valid().get(text % forms.valid().size()));
           expected.put(option.property(), forms.value());
         }
-        READERS.forEach(
-            reader ->
-                assertThat(reader.apply(mode, source).values())
-                    .as("%s", source)
-                    .containsAllEntriesOf(expected));
+        READERS.forEach(reader ->
+            assertThat(reader.apply(mode, source).values())
+                .as("%s", source)
+                .containsAllEntriesOf(expected));
       }
     }
   }
@@ -128,11 +127,10 @@ class BothReadersTest {
         Map<String, Object> source = Map.of(option.property(), text);
         assertThat(
                 READERS.stream()
-                    .map(
-                        reader ->
-                            catchThrowableOfType(
-                                    InvalidConfigException.class, () -> reader.apply(mode, source))
-                                .getMessage())
+                    .map(reader ->
+                        catchThrowableOfType(
+                                InvalidConfigException.class, () -> reader.apply(mode, source))
+                            .getMessage())
                     .distinct())
             .hasSize(1);
       }
@@ -143,11 +141,9 @@ class BothReadersTest {
   void peers_asAMap_areAList() {
     Map<String, Object> source = Map.of("replistore.peers.a", "h:1", "replistore.peers.b", "'h:2'");
 
-    READERS.forEach(
-        reader ->
-            assertThat(
-                    reader.apply(StoreKind.RAFT, source).texts().get("replistore.peers").split(","))
-                .containsExactlyInAnyOrder("a=h:1", "b=h:2"));
+    READERS.forEach(reader ->
+        assertThat(reader.apply(StoreKind.RAFT, source).texts().get("replistore.peers").split(","))
+            .containsExactlyInAnyOrder("a=h:1", "b=h:2"));
   }
 
   @ParameterizedTest
@@ -195,9 +191,8 @@ class BothReadersTest {
     Map<String, Object> source =
         Map.of("replistore.tls.private-key", "-----BEGIN PRIVATE KEY-----\nsesame\n");
 
-    READERS.forEach(
-        reader ->
-            assertThat(reader.apply(StoreKind.RAFT, source).get("tls.private-key", Path.class))
-                .contains(Path.of(KeyText.HIDDEN)));
+    READERS.forEach(reader ->
+        assertThat(reader.apply(StoreKind.RAFT, source).get("tls.private-key", Path.class))
+            .contains(Path.of(KeyText.HIDDEN)));
   }
 }

@@ -72,14 +72,13 @@ public abstract class LeaderRequest<T> implements OpenRequests.Request {
 
   private void awaitResponse(CompletableFuture<T> response, LeaderTracker.View requested) {
     CompletableFuture<?> unused =
-        response.whenComplete(
-            (result, failure) -> {
-              if (failure == null) {
-                end(result, null);
-              } else {
-                onFailure(Futures.cause(failure), requested);
-              }
-            });
+        response.whenComplete((result, failure) -> {
+          if (failure == null) {
+            end(result, null);
+          } else {
+            onFailure(Futures.cause(failure), requested);
+          }
+        });
   }
 
   private void onFailure(Throwable cause, LeaderTracker.View requested) {

@@ -190,13 +190,12 @@ public final class MemberAddresses {
 
   /** Notes which of the reached addresses the changed table has recorded. */
   void onTable() {
-    known.replaceAll(
-        (id, about) -> {
-          String now = table.apply(id);
-          return about.reached != null && about.reached.address.equals(now)
-              ? new Whereabouts(about.reported, new Hint(now, now), about.missed)
-              : about;
-        });
+    known.replaceAll((id, about) -> {
+      String now = table.apply(id);
+      return about.reached != null && about.reached.address.equals(now)
+          ? new Whereabouts(about.reported, new Hint(now, now), about.missed)
+          : about;
+    });
   }
 
   /** The address where a member was last reached, if any. */

@@ -33,12 +33,11 @@ public record MemberContext(
   /** Why the handshake with a running voter fails; empty if there is no such voter. */
   public Optional<String> handshakeFailure() {
     return members.voters().stream()
-        .flatMap(
-            id ->
-                calls
-                    .rejection(id)
-                    .map(reason -> "cannot connect to member " + id + ": " + reason)
-                    .stream())
+        .flatMap(id ->
+            calls
+                .rejection(id)
+                .map(reason -> "cannot connect to member " + id + ": " + reason)
+                .stream())
         .findFirst();
   }
 }

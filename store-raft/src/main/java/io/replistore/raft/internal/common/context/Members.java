@@ -97,12 +97,11 @@ public final class Members {
   public Runnable follow(MemberTableHolder replicated) {
     holder = replicated;
     Runnable remove =
-        replicated.addListener(
-            table -> {
-              addresses.onTable();
-              unlistedLeader = null;
-              listeners.forEach(Runnable::run);
-            });
+        replicated.addListener(table -> {
+          addresses.onTable();
+          unlistedLeader = null;
+          listeners.forEach(Runnable::run);
+        });
     return () -> {
       remove.run();
       holder = new MemberTableHolder(replicated.table());

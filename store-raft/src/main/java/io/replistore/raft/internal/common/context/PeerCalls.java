@@ -30,17 +30,15 @@ public interface PeerCalls {
   default <Q, R> CompletableFuture<R> call(
       Target target, PeerCall<Q, R> call, Q request, Duration timeout) {
     return send(target, call, call.encodeRequest(request), timeout)
-        .thenCompose(
-            response -> {
-              if (response instanceof RpcCodec.Response.Done done) {
-                return CompletableFuture.completedFuture(
-                    call.decodeResponse(done.payload().bytes()));
-              }
-              return CompletableFuture.failedFuture(
-                  response instanceof RpcCodec.Response.Failed failed
-                      ? failed.reason()
-                      : new NotLeaderSignal());
-            });
+        .thenCompose(response -> {
+          if (response instanceof RpcCodec.Response.Done done) {
+            return CompletableFuture.completedFuture(call.decodeResponse(done.payload().bytes()));
+          }
+          return CompletableFuture.failedFuture(
+              response instanceof RpcCodec.Response.Failed failed
+                  ? failed.reason()
+                  : new NotLeaderSignal());
+        });
   }
 
   default <Q, R> CompletableFuture<R> call(

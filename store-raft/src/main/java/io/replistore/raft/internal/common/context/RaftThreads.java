@@ -64,16 +64,15 @@ public final class RaftThreads implements AutoCloseable {
       }
       AtomicBoolean isTaken = new AtomicBoolean();
       try {
-        pool.execute(
-            () -> {
-              if (isTaken.compareAndSet(false, true)) {
-                try {
-                  task.run();
-                } finally {
-                  free.release();
-                }
-              }
-            });
+        pool.execute(() -> {
+          if (isTaken.compareAndSet(false, true)) {
+            try {
+              task.run();
+            } finally {
+              free.release();
+            }
+          }
+        });
       } catch (RejectedExecutionException | OutOfMemoryError e) {
         // A pool that fails to start a thread may still have queued the task for another thread.
         if (isTaken.compareAndSet(false, true)) {

@@ -99,11 +99,10 @@ public final class KnownPeers {
       MemberId id, MessageHeader header, Optional<MemberReport> report) {
     Peer before = get(id);
     Optional<MemberReport> latest =
-        report.or(
-            () ->
-                Optional.ofNullable(before.contact())
-                    .filter(any -> before.incarnation().orElse(0) == header.incarnation())
-                    .flatMap(Contact::report));
+        report.or(() ->
+            Optional.ofNullable(before.contact())
+                .filter(any -> before.incarnation().orElse(0) == header.incarnation())
+                .flatMap(Contact::report));
     boolean isForeign = own().isOtherClusterThan(header);
     // Most headers come with forwarded writes, and must not cost a copy of the table.
     boolean isKnown =
@@ -268,13 +267,12 @@ public final class KnownPeers {
   /** Describes a reachable member with a different cluster ID; empty if there is none. */
   public Optional<String> foreignPeers() {
     return members.others().stream()
-        .flatMap(
-            id ->
-                get(id)
-                    .header()
-                    .filter(own()::isOtherClusterThan)
-                    .map(header -> describeMismatch(id, header))
-                    .stream())
+        .flatMap(id ->
+            get(id)
+                .header()
+                .filter(own()::isOtherClusterThan)
+                .map(header -> describeMismatch(id, header))
+                .stream())
         .findFirst();
   }
 
@@ -309,12 +307,11 @@ public final class KnownPeers {
     boolean isNew = current.isEmpty();
     return members.others().stream()
         .map(this::get)
-        .allMatch(
-            peer ->
-                (isNew || peer.wasContactedSince(leadingSinceNanos))
-                    && peer.header()
-                        .map(header -> !own().isOtherClusterThan(header))
-                        .orElse(isNew && peer.hasMissedRequest()));
+        .allMatch(peer ->
+            (isNew || peer.wasContactedSince(leadingSinceNanos))
+                && peer.header()
+                    .map(header -> !own().isOtherClusterThan(header))
+                    .orElse(isNew && peer.hasMissedRequest()));
   }
 
   /**

@@ -134,11 +134,10 @@ public final class LeaderSearch {
         .calls()
         .call(instance, PeerCall.RELAYED_HEALTH, PeerCall.Empty.VALUE, limit)
         .thenApply(health -> Result.LEADER)
-        .exceptionally(
-            error ->
-                Futures.cause(error) instanceof PeerCalls.NotSentException
-                    ? Result.NO_CLUSTER
-                    : Result.UNDECIDED);
+        .exceptionally(error ->
+            Futures.cause(error) instanceof PeerCalls.NotSentException
+                ? Result.NO_CLUSTER
+                : Result.UNDECIDED);
   }
 
   private static Result resultOf(ReportResponse response) {

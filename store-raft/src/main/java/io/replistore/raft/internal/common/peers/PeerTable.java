@@ -120,18 +120,16 @@ public final class PeerTable {
   }
 
   PeerTable withProbe(HeaderProbe sent, long nanos) {
-    return withAddresses(
-        all ->
-            all.put(sent.address(), new Probed(at(sent.address()), sent.interval(), nanos, true)));
+    return withAddresses(all ->
+        all.put(sent.address(), new Probed(at(sent.address()), sent.interval(), nanos, true)));
   }
 
   PeerTable withProbeResult(String address, UnaryOperator<Responses> result) {
-    return withAddresses(
-        all ->
-            all.computeIfPresent(
-                address,
-                (key, old) ->
-                    new Probed(result.apply(old.responses), old.interval, old.sentNanos, false)));
+    return withAddresses(all ->
+        all.computeIfPresent(
+            address,
+            (key, old) ->
+                new Probed(result.apply(old.responses), old.interval, old.sentNanos, false)));
   }
 
   PeerTable withOnlyAddresses(Set<String> kept) {
@@ -177,35 +175,34 @@ public final class PeerTable {
   PeerTable pruned(
       MemberTable members, Set<MemberId> contacts, OptionalLong announcementNanos, long now) {
     Map<MemberId, Peer> next = new LinkedHashMap<>();
-    peers.forEach(
-        (id, peer) -> {
-          boolean isMember = members.get(id).isPresent();
-          Announcement announced = peer.announcement();
-          if (announced == null
+    peers.forEach((id, peer) -> {
+      boolean isMember = members.get(id).isPresent();
+      Announcement announced = peer.announcement();
+      if (announced == null
+          || announcementNanos.isEmpty()
+          || (!isMember && now - announced.nanos() > announcementNanos.getAsLong())) {
+        announced = null;
+      } else if (isMember) {
+        announced = new Announcement(announced.settings(), announced.nanos(), true);
+      }
+      boolean isContact = contacts.contains(id);
+      boolean isSightingOver =
+          isMember
               || announcementNanos.isEmpty()
-              || (!isMember && now - announced.nanos() > announcementNanos.getAsLong())) {
-            announced = null;
-          } else if (isMember) {
-            announced = new Announcement(announced.settings(), announced.nanos(), true);
-          }
-          boolean isContact = contacts.contains(id);
-          boolean isSightingOver =
-              isMember
-                  || announcementNanos.isEmpty()
-                  || (announced == null && peer.announcement() != null);
-          Peer kept =
-              new Peer(
-                  peer.contact(),
-                  isContact ? peer.poll() : null,
-                  announced,
-                  isSightingOver ? null : peer.sighting());
-          if (isContact
-              || announced != null
-              || kept.sighting() != null
-              || peer.wasContactedSince(now - STRANGER_NANOS)) {
-            next.put(id, kept);
-          }
-        });
+              || (announced == null && peer.announcement() != null);
+      Peer kept =
+          new Peer(
+              peer.contact(),
+              isContact ? peer.poll() : null,
+              announced,
+              isSightingOver ? null : peer.sighting());
+      if (isContact
+          || announced != null
+          || kept.sighting() != null
+          || peer.wasContactedSince(now - STRANGER_NANOS)) {
+        next.put(id, kept);
+      }
+    });
     return new PeerTable(next, addresses, unnamed);
   }
 }

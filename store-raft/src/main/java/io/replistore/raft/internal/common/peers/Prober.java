@@ -107,13 +107,12 @@ public final class Prober {
             : OptionalLong.empty();
     // Until it has a log entry, a member must not forget any instance that has had data.
     boolean keepsAll = context.lifecycle().state().isTentative();
-    known.update(
-        peers ->
-            peers.pruned(
-                members.table(),
-                keepsAll ? peers.names() : Set.copyOf(members.contacts()),
-                announcementNanos,
-                context.ticker().nanos()));
+    known.update(peers ->
+        peers.pruned(
+            members.table(),
+            keepsAll ? peers.names() : Set.copyOf(members.contacts()),
+            announcementNanos,
+            context.ticker().nanos()));
     // Any voter may lead next, and a TLS handshake would then prolong the failover.
     context
         .calls()
@@ -176,19 +175,17 @@ public final class Prober {
     CompletableFuture<Set<MemberId>> result = new CompletableFuture<>();
     CompletableFuture<?>[] polls =
         ids.stream()
-            .map(
-                id ->
-                    poll(id, limit)
-                        .thenAccept(
-                            report -> {
-                              if (report.filter(one -> one.failure().isEmpty()).isPresent()
-                                  && known.isUseful(id)) {
-                                serving.add(id);
-                              }
-                              if (serving.size() >= enough) {
-                                result.complete(Set.copyOf(serving));
-                              }
-                            }))
+            .map(id ->
+                poll(id, limit)
+                    .thenAccept(report -> {
+                      if (report.filter(one -> one.failure().isEmpty()).isPresent()
+                          && known.isUseful(id)) {
+                        serving.add(id);
+                      }
+                      if (serving.size() >= enough) {
+                        result.complete(Set.copyOf(serving));
+                      }
+                    }))
             .toArray(CompletableFuture<?>[]::new);
     CompletableFuture<?> unused =
         CompletableFuture.allOf(polls)

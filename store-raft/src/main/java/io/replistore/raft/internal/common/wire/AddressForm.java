@@ -26,12 +26,11 @@ public final class AddressForm {
    */
   public static Optional<String> problem(String address) {
     return formProblem(address)
-        .or(
-            () ->
-                isWildcard(HostPort.hostOf(address))
-                    ? Optional.of(
-                        "must be an address at which other members can reach this one; to listen on all interfaces, use bindHost")
-                    : Optional.empty());
+        .or(() ->
+            isWildcard(HostPort.hostOf(address))
+                ? Optional.of(
+                    "must be an address at which other members can reach this one; to listen on all interfaces, use bindHost")
+                : Optional.empty());
   }
 
   private static Optional<String> formProblem(String address) {

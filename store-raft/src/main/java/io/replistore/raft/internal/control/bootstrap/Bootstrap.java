@@ -195,9 +195,8 @@ public final class Bootstrap {
   public List<HeaderProbe> probes() {
     return lifecycle.state().isTentative()
         ? evidence().discovered().stream()
-            .map(
-                address ->
-                    new HeaderProbe(address, HeaderProbe.ANY, HeaderProbe.INTERVAL, header -> {}))
+            .map(address ->
+                new HeaderProbe(address, HeaderProbe.ANY, HeaderProbe.INTERVAL, header -> {}))
             .toList()
         : List.of();
   }
@@ -295,17 +294,16 @@ public final class Bootstrap {
 
   /** Decides without peers, because this member is isolated from them. Any thread. */
   public void beginAlone() {
-    loop.execute(
-        () -> {
-          if (lifecycle.state() == State.DECIDING && !settings.hasBackupTarget()) {
-            try {
-              begin(new Start(Incarnation.FIRST, true, false, "this member is isolated"));
-              lifecycle.fire(Event.SETTLE);
-            } catch (RuntimeException | Error e) {
-              node.fail(e);
-            }
-          }
-        });
+    loop.execute(() -> {
+      if (lifecycle.state() == State.DECIDING && !settings.hasBackupTarget()) {
+        try {
+          begin(new Start(Incarnation.FIRST, true, false, "this member is isolated"));
+          lifecycle.fire(Event.SETTLE);
+        } catch (RuntimeException | Error e) {
+          node.fail(e);
+        }
+      }
+    });
   }
 
   /**

@@ -63,15 +63,13 @@ public final class MissingQuorum {
       return Optional.empty();
     }
     return members.others().stream()
-        .filter(
-            id ->
-                peers.get(id).header().filter(peer -> isAnother(peer.clusterId(), own)).isPresent())
+        .filter(id ->
+            peers.get(id).header().filter(peer -> isAnother(peer.clusterId(), own)).isPresent())
         .findFirst()
-        .map(
-            id ->
-                "this member began to bootstrap a cluster, but member "
-                    + id
-                    + " has the data of another one; if this persists, restart this member with an empty directory");
+        .map(id ->
+            "this member began to bootstrap a cluster, but member "
+                + id
+                + " has the data of another one; if this persists, restart this member with an empty directory");
   }
 
   private static boolean isAnother(ClusterId theirs, ClusterId own) {

@@ -41,14 +41,13 @@ public record SplitBrainGuard(MemberContext context, KnownPeers peers) {
     RaftStoreConfig config = context.config();
     List<HeaderProbe> probes = new ArrayList<>();
     (config.peers().isEmpty() ? config.contacts() : config.peers())
-        .forEach(
-            (id, address) -> {
-              if (!address.isEmpty()
-                  && !members.contains(id)
-                  && !members.table().removed().contains(id)) {
-                probes.add(probe(address, id, HeaderProbe.INTERVAL));
-              }
-            });
+        .forEach((id, address) -> {
+          if (!address.isEmpty()
+              && !members.contains(id)
+              && !members.table().removed().contains(id)) {
+            probes.add(probe(address, id, HeaderProbe.INTERVAL));
+          }
+        });
     for (String address : conflicts()) {
       probes.add(probe(address, HeaderProbe.ANY, HeaderProbe.INTERVAL));
     }
@@ -69,9 +68,8 @@ public record SplitBrainGuard(MemberContext context, KnownPeers peers) {
   private List<String> conflicts() {
     PeerTable table = peers.table();
     return table.addresses().stream()
-        .filter(
-            address ->
-                table.at(address).current().filter(peers.own()::isOtherClusterThan).isPresent())
+        .filter(address ->
+            table.at(address).current().filter(peers.own()::isOtherClusterThan).isPresent())
         .toList();
   }
 

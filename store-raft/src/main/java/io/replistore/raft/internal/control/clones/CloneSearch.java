@@ -36,9 +36,8 @@ record CloneSearch(Members members, PeerCalls calls, Prober prober) {
     return calls
         .call(other, PeerCall.ADDRESS, members.self(), Prober.FIRST_CONTACT_TIMEOUT)
         .handle((known, error) -> error == null ? known.getValue() : tried)
-        .thenCompose(
-            address ->
-                address.equals(tried) ? completedFuture(Optional.empty()) : originalAt(address));
+        .thenCompose(address ->
+            address.equals(tried) ? completedFuture(Optional.empty()) : originalAt(address));
   }
 
   /**
@@ -59,11 +58,10 @@ record CloneSearch(Members members, PeerCalls calls, Prober prober) {
   CompletableFuture<Optional<MemberEntry>> stillAtStoredAddress(
       MemberEntry other, Optional<String> configured) {
     return isRunning(other.id(), other.address())
-        .thenCompose(
-            runs ->
-                runs && configured.isPresent()
-                    ? isRunning(other.id(), configured.get()).thenApply(both -> !both)
-                    : completedFuture(runs))
+        .thenCompose(runs ->
+            runs && configured.isPresent()
+                ? isRunning(other.id(), configured.get()).thenApply(both -> !both)
+                : completedFuture(runs))
         .thenApply(hasStayed -> when(hasStayed, other));
   }
 

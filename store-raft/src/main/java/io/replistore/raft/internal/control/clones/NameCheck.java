@@ -105,9 +105,8 @@ public final class NameCheck {
 
   private void follow(CompletableFuture<Optional<CloneSearch.Duplicate>> result) {
     CompletableFuture<?> unused =
-        result.thenAccept(
-            found ->
-                found.ifPresent(duplicate -> loop.execute(() -> onFound(duplicate.original()))));
+        result.thenAccept(found ->
+            found.ifPresent(duplicate -> loop.execute(() -> onFound(duplicate.original()))));
   }
 
   /** The search repeats, because the member may be down at first. */
@@ -178,16 +177,15 @@ public final class NameCheck {
    * An empty instance at {@code address} has announced itself with this member's name. Any thread.
    */
   public void onNamesake(String address) {
-    loop.execute(
-        () -> {
-          String text = describe(members.selfAddress(), address);
-          if (peers.own().hasEntries()) {
-            if (!alarm().equals(Optional.of(text))) {
-              warn(text);
-            }
-            notice = new Notice(text, context.ticker().nanos());
-          }
-        });
+    loop.execute(() -> {
+      String text = describe(members.selfAddress(), address);
+      if (peers.own().hasEntries()) {
+        if (!alarm().equals(Optional.of(text))) {
+          warn(text);
+        }
+        notice = new Notice(text, context.ticker().nanos());
+      }
+    });
   }
 
   private void warn(String text) {

@@ -30,11 +30,10 @@ final class CheckCalls {
         return CompletableFuture.completedFuture(local.apply(message));
       }
       return call(target, message)
-          .exceptionallyCompose(
-              failure ->
-                  Futures.cause(failure) instanceof StoreException
-                      ? call(target, LegacyChecks.outgoing(message))
-                      : CompletableFuture.failedFuture(failure));
+          .exceptionallyCompose(failure ->
+              Futures.cause(failure) instanceof StoreException
+                  ? call(target, LegacyChecks.outgoing(message))
+                  : CompletableFuture.failedFuture(failure));
     } catch (RuntimeException | Error e) {
       // Also when briefly out of memory: a poll that never completes would end all checks.
       return CompletableFuture.failedFuture(e);

@@ -108,11 +108,10 @@ final class CheckCoordinator {
     context
         .timing()
         .retries()
-        .soon(
-            () ->
-                Retries.begin(
-                    () -> run(firstRound(), view),
-                    (done, failure) -> loop.execute(() -> onEnd(now, failure))));
+        .soon(() ->
+            Retries.begin(
+                () -> run(firstRound(), view),
+                (done, failure) -> loop.execute(() -> onEnd(now, failure))));
   }
 
   /** After a failover the members still have the scans of the previous leader's round. */
@@ -193,10 +192,9 @@ final class CheckCoordinator {
       return run(newRound(suspects), view);
     }
     // A member that misses the result remains due, and asks for another check.
-    everyone.forEach(
-        id -> {
-          CompletableFuture<?> unused = calls.send(id, result);
-        });
+    everyone.forEach(id -> {
+      CompletableFuture<?> unused = calls.send(id, result);
+    });
     return CompletableFuture.completedFuture(null);
   }
 

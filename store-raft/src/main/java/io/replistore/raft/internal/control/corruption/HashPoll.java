@@ -51,12 +51,11 @@ final class HashPoll {
   CompletableFuture<Map<MemberId, Long>> collect(Collection<MemberId> members) {
     CompletableFuture<?>[] all =
         members.stream()
-            .map(
-                id -> {
-                  CompletableFuture<Void> done = new CompletableFuture<>();
-                  poll(id, null, done);
-                  return done;
-                })
+            .map(id -> {
+              CompletableFuture<Void> done = new CompletableFuture<>();
+              poll(id, null, done);
+              return done;
+            })
             .toArray(CompletableFuture<?>[]::new);
     return CompletableFuture.allOf(all).thenApply(done -> Map.copyOf(hashes));
   }
@@ -70,15 +69,14 @@ final class HashPoll {
     CompletableFuture<?> unused =
         query
             .apply(id)
-            .whenComplete(
-                (response, failure) -> {
-                  Seen seen = response == null ? before : onResponse(id, response, before);
-                  if (seen == null || hasStalled(seen) || !isWanted.getAsBoolean()) {
-                    done.complete(null);
-                  } else {
-                    ticker.schedule(delay(), () -> executor.execute(() -> poll(id, seen, done)));
-                  }
-                });
+            .whenComplete((response, failure) -> {
+              Seen seen = response == null ? before : onResponse(id, response, before);
+              if (seen == null || hasStalled(seen) || !isWanted.getAsBoolean()) {
+                done.complete(null);
+              } else {
+                ticker.schedule(delay(), () -> executor.execute(() -> poll(id, seen, done)));
+              }
+            });
   }
 
   /** Returns null if the response is final. */

@@ -154,9 +154,8 @@ final class ResultHandler {
   /** The members, grouped by their hash. */
   static String describe(Result result) {
     return Verdict.groups(result).entrySet().stream()
-        .map(
-            group ->
-                new TreeSet<>(group.getValue()) + "=" + HexFormat.of().toHexDigits(group.getKey()))
+        .map(group ->
+            new TreeSet<>(group.getValue()) + "=" + HexFormat.of().toHexDigits(group.getKey()))
         .sorted()
         .collect(Collectors.joining(", "));
   }

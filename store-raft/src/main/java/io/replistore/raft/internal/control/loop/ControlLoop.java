@@ -85,11 +85,10 @@ public final class ControlLoop implements Executor {
 
   /** Starts an extra round, after the current one if there is one. */
   public void wake() {
-    execute(
-        () -> {
-          isRoundWanted = true;
-          begin(() -> {});
-        });
+    execute(() -> {
+      isRoundWanted = true;
+      begin(() -> {});
+    });
   }
 
   /**
@@ -97,11 +96,10 @@ public final class ControlLoop implements Executor {
    * loop is closed.
    */
   public void react(Runnable event) {
-    execute(
-        () -> {
-          runStep(event);
-          runStep(this::reactNow);
-        });
+    execute(() -> {
+      runStep(event);
+      runStep(this::reactNow);
+    });
   }
 
   private void reactNow() {

@@ -79,12 +79,11 @@ public final class BackupRestore {
   private static List<MemberEntry> founders(Map<MemberId, String> peers) {
     boolean isDiscovered = peers.containsValue("");
     return peers.entrySet().stream()
-        .map(
-            peer ->
-                new MemberEntry(
-                    peer.getKey(),
-                    isDiscovered ? MemberAddresses.nowhere(peer.getKey()) : peer.getValue(),
-                    true))
+        .map(peer ->
+            new MemberEntry(
+                peer.getKey(),
+                isDiscovered ? MemberAddresses.nowhere(peer.getKey()) : peer.getValue(),
+                true))
         .toList();
   }
 

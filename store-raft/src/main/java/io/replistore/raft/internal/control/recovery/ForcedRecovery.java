@@ -43,13 +43,12 @@ public final class ForcedRecovery implements Recovery {
     return config
         .forceNewCluster()
         .map(RecoveryPoint::parse)
-        .flatMap(
-            point -> {
-              ForcedRecovery recovery = new ForcedRecovery(config, point, replay);
-              return point.member().equals(config.self().name())
-                  ? Optional.of(recovery)
-                  : recovery.ignore(NOT_AT_POINT);
-            });
+        .flatMap(point -> {
+          ForcedRecovery recovery = new ForcedRecovery(config, point, replay);
+          return point.member().equals(config.self().name())
+              ? Optional.of(recovery)
+              : recovery.ignore(NOT_AT_POINT);
+        });
   }
 
   @Override

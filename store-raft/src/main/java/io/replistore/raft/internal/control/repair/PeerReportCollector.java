@@ -48,15 +48,12 @@ public final class PeerReportCollector {
     List<CompletableFuture<Optional<ClusterHealth>>> views =
         requested.stream().map(this::leadersView).toList();
     return CompletableFuture.allOf(views.toArray(CompletableFuture<?>[]::new))
-        .thenApply(
-            done ->
-                new PeerReports(
-                    prober.known().own(),
-                    isLearner(),
-                    requested.stream()
-                        .flatMap(id -> prober.known().get(id).header().stream())
-                        .toList(),
-                    views.stream().flatMap(view -> view.join().stream()).findFirst()));
+        .thenApply(done ->
+            new PeerReports(
+                prober.known().own(),
+                isLearner(),
+                requested.stream().flatMap(id -> prober.known().get(id).header().stream()).toList(),
+                views.stream().flatMap(view -> view.join().stream()).findFirst()));
   }
 
   /**
@@ -82,14 +79,13 @@ public final class PeerReportCollector {
     // The report brings the header up to date, even if the cluster IDs differ.
     return prober
         .poll(id, TIMEOUT)
-        .thenCompose(
-            report ->
-                report.isEmpty()
-                    ? CompletableFuture.completedFuture(Optional.<ClusterHealth>empty())
-                    : context
-                        .calls()
-                        .call(id, PeerCall.RELAYED_HEALTH, PeerCall.Empty.VALUE, TIMEOUT)
-                        .thenApply(Optional::of))
+        .thenCompose(report ->
+            report.isEmpty()
+                ? CompletableFuture.completedFuture(Optional.<ClusterHealth>empty())
+                : context
+                    .calls()
+                    .call(id, PeerCall.RELAYED_HEALTH, PeerCall.Empty.VALUE, TIMEOUT)
+                    .thenApply(Optional::of))
         .exceptionally(error -> Optional.empty());
   }
 
@@ -101,16 +97,15 @@ public final class PeerReportCollector {
     if (isLearner() && !members.table().isEmpty() && isChecking.compareAndSet(false, true)) {
       CompletableFuture<?> unused =
           collectReports()
-              .thenAccept(
-                  peerReports -> {
-                    isChecking.set(false);
-                    if (peerReports.isSuperseded()) {
-                      onObsolete.accept(
-                          new MemberRemovedException(
-                              members.self(),
-                              "this learner's data is obsolete: its cluster was restored or recovered. Move its data directory aside, and restart it with an empty one"));
-                    }
-                  });
+              .thenAccept(peerReports -> {
+                isChecking.set(false);
+                if (peerReports.isSuperseded()) {
+                  onObsolete.accept(
+                      new MemberRemovedException(
+                          members.self(),
+                          "this learner's data is obsolete: its cluster was restored or recovered. Move its data directory aside, and restart it with an empty one"));
+                }
+              });
     }
   }
 }

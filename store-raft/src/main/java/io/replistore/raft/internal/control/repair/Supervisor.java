@@ -447,13 +447,12 @@ public final class Supervisor implements AutoCloseable {
   }
 
   private void restartEmpty(PeerReports reports) {
-    whilePending(
-        () -> {
-          member.restartEmpty(reports.leadersView().map(Supervisor::newestRevision).orElse(0L));
-          // Counted last: until it is closed, a replaced incarnation keeps reporting the same
-          // failure.
-          history.add();
-        });
+    whilePending(() -> {
+      member.restartEmpty(reports.leadersView().map(Supervisor::newestRevision).orElse(0L));
+      // Counted last: until it is closed, a replaced incarnation keeps reporting the same
+      // failure.
+      history.add();
+    });
   }
 
   private static long newestRevision(ClusterHealth cluster) {

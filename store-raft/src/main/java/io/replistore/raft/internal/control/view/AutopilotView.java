@@ -36,23 +36,21 @@ public record AutopilotView(
   public AutopilotStatus autopilotStatus() {
     Deadline deadline = context.timing().deadline(context.config().requestTimeout());
     Optional<AutopilotStatus> reported = retryUntilResponse(this::query, deadline, () -> false);
-    return reported.orElseThrow(
-        () ->
-            context
-                .leadership()
-                .noLeaderOr(new UnavailableException("the leader did not respond in time")));
+    return reported.orElseThrow(() ->
+        context
+            .leadership()
+            .noLeaderOr(new UnavailableException("the leader did not respond in time")));
   }
 
   /** One non-blocking attempt to get the status. */
   public CompletableFuture<AutopilotStatus> query() {
     return local()
         .map(CompletableFuture::completedFuture)
-        .orElseGet(
-            () ->
-                context.callLeader(
-                    PeerCall.AUTOPILOT_STATUS,
-                    PeerCall.Empty.VALUE,
-                    context.config().electionTimeout()));
+        .orElseGet(() ->
+            context.callLeader(
+                PeerCall.AUTOPILOT_STATUS,
+                PeerCall.Empty.VALUE,
+                context.config().electionTimeout()));
   }
 
   /** The status, if this member is the leader. */
@@ -82,11 +80,10 @@ public record AutopilotView(
   /** Completes if the leader responds that this member has been removed; fails otherwise. */
   private CompletableFuture<Boolean> confirmRemoval() {
     return send()
-        .thenCompose(
-            isMember ->
-                isMember
-                    ? CompletableFuture.failedFuture(new NotLeaderSignal())
-                    : CompletableFuture.completedFuture(true));
+        .thenCompose(isMember ->
+            isMember
+                ? CompletableFuture.failedFuture(new NotLeaderSignal())
+                : CompletableFuture.completedFuture(true));
   }
 
   /**

@@ -98,11 +98,10 @@ final class KeepAliveBatcher {
     }
     Ticker.Timer hold = timing.ticker().schedule(HOLD_MAX, inFlight::end);
     CompletableFuture<?> unused =
-        sent.whenComplete(
-            (done, failure) -> {
-              hold.cancel();
-              inFlight.end();
-            });
+        sent.whenComplete((done, failure) -> {
+          hold.cancel();
+          inFlight.end();
+        });
   }
 
   private CompletableFuture<?> sendSingly(List<KeepAlive> batch) {
@@ -120,16 +119,15 @@ final class KeepAliveBatcher {
             left -> renewHere.apply(ids, left),
             (leader, left) -> renewAt(leader, ids, left),
             last.left())
-        .whenComplete(
-            (outcomes, failure) -> {
-              if (failure != null) {
-                batch.forEach(one -> one.end(null, failure));
-              } else if (outcomes.size() != ids.size()) {
-                CompletableFuture<?> unused = sendSingly(batch);
-              } else {
-                complete(batch, outcomes);
-              }
-            });
+        .whenComplete((outcomes, failure) -> {
+          if (failure != null) {
+            batch.forEach(one -> one.end(null, failure));
+          } else if (outcomes.size() != ids.size()) {
+            CompletableFuture<?> unused = sendSingly(batch);
+          } else {
+            complete(batch, outcomes);
+          }
+        });
   }
 
   /** One outcome per lease; none if the leader runs a release without batches. */
@@ -139,14 +137,13 @@ final class KeepAliveBatcher {
         .context()
         .calls()
         .call(leader, PeerCall.KEEP_ALIVE_ALL, ids, timeout)
-        .exceptionallyCompose(
-            failure -> {
-              if (!RpcCodec.Response.Failed.isUnreadable(Futures.cause(failure))) {
-                return CompletableFuture.failedFuture(failure);
-              }
-              unbatchedTerm = leadership.view().term();
-              return CompletableFuture.completedFuture(List.of());
-            });
+        .exceptionallyCompose(failure -> {
+          if (!RpcCodec.Response.Failed.isUnreadable(Futures.cause(failure))) {
+            return CompletableFuture.failedFuture(failure);
+          }
+          unbatchedTerm = leadership.view().term();
+          return CompletableFuture.completedFuture(List.of());
+        });
   }
 
   private void complete(List<KeepAlive> batch, List<Outcome> outcomes) {

@@ -62,14 +62,13 @@ public final class LeaderAges implements AutoCloseable {
                 PeerCall.REVISION_AGES,
                 PeerCall.Empty.VALUE,
                 context.config().requestTimeout())
-            .whenComplete(
-                (response, failure) -> {
-                  if (failure == null) {
-                    ages.merge(response);
-                  } else if (!RpcCodec.Response.Failed.isUnreadable(Futures.cause(failure))) {
-                    fetchLater(leader, view, delay);
-                  }
-                });
+            .whenComplete((response, failure) -> {
+              if (failure == null) {
+                ages.merge(response);
+              } else if (!RpcCodec.Response.Failed.isUnreadable(Futures.cause(failure))) {
+                fetchLater(leader, view, delay);
+              }
+            });
   }
 
   @Override

@@ -122,9 +122,8 @@ public final class LeaseLeader implements LeaseAuthority {
       return CompletableFuture.failedFuture(new NotLeaderSignal());
     }
     return confirm(timeout)
-        .thenCompose(
-            isCaughtUp ->
-                collect(ids.stream().map(id -> renew(id, timeout, before, isCaughtUp)).toList()));
+        .thenCompose(isCaughtUp ->
+            collect(ids.stream().map(id -> renew(id, timeout, before, isCaughtUp)).toList()));
   }
 
   private CompletableFuture<List<Outcome>> collect(List<CompletableFuture<Outcome>> renewals) {
@@ -164,12 +163,11 @@ public final class LeaseLeader implements LeaseAuthority {
     if (isCaughtUp) {
       return renewal;
     }
-    return renewal.exceptionallyCompose(
-        failure ->
-            CompletableFuture.failedFuture(
-                Futures.cause(failure) instanceof LeaseNotFoundException unknown
-                    ? new UnavailableException("the leader may not know the lease yet", unknown)
-                    : failure));
+    return renewal.exceptionallyCompose(failure ->
+        CompletableFuture.failedFuture(
+            Futures.cause(failure) instanceof LeaseNotFoundException unknown
+                ? new UnavailableException("the leader may not know the lease yet", unknown)
+                : failure));
   }
 
   private CompletableFuture<Outcome> ifLeading(

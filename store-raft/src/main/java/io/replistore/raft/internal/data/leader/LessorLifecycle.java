@@ -64,15 +64,14 @@ public final class LessorLifecycle implements AutoCloseable {
    */
   public Runnable follow(LocalState state, LeaderTracker leadership, RaftProposer proposer) {
     Runnable unfollowLeader =
-        leadership.addListener(
-            view -> {
-              if (view.isLeading()) {
-                promote(state, new TermProposals(proposer, view.term(), proposalTimeout));
-                startClock(state, view);
-              } else {
-                lessor.demote();
-              }
-            });
+        leadership.addListener(view -> {
+          if (view.isLeading()) {
+            promote(state, new TermProposals(proposer, view.term(), proposalTimeout));
+            startClock(state, view);
+          } else {
+            lessor.demote();
+          }
+        });
     Runnable unfollowVersion =
         state.members().addListener(table -> startClock(state, leadership.view()));
     return () -> {

@@ -224,11 +224,10 @@ public final class Batcher<T extends Batcher.Item<T>> {
     final List<T> batch;
     private final long startNanos = nanos.getAsLong();
     private final Runnable end =
-        Tasks.onlyOnce(
-            () -> {
-              awaitCallers();
-              onComplete(this);
-            });
+        Tasks.onlyOnce(() -> {
+          awaitCallers();
+          onComplete(this);
+        });
     private volatile int callers;
     private volatile long addedBefore;
 

@@ -156,21 +156,20 @@ final class ForwardQueue {
         LocalOutcomes.await(
             awaited, earlyEnds, batch, outcomes -> onApplied(batch, outcomes, inFlight));
     CompletableFuture<?> unused =
-        call.whenComplete(
-            (response, error) -> {
-              CommitPoint commit = null;
-              if (response instanceof RpcCodec.Response.Done done) {
-                rtt.onResponse(leader, sentAt);
-                commit = done.commit();
-              }
-              if (local.onCallEnded()) {
-                inFlight.expect(response instanceof RpcCodec.Response.Done ? batch.size() : 0);
-                end(inFlight, () -> reported(batch, response, error));
-              }
-              if (commit != null) {
-                port.commit(commit);
-              }
-            });
+        call.whenComplete((response, error) -> {
+          CommitPoint commit = null;
+          if (response instanceof RpcCodec.Response.Done done) {
+            rtt.onResponse(leader, sentAt);
+            commit = done.commit();
+          }
+          if (local.onCallEnded()) {
+            inFlight.expect(response instanceof RpcCodec.Response.Done ? batch.size() : 0);
+            end(inFlight, () -> reported(batch, response, error));
+          }
+          if (commit != null) {
+            port.commit(commit);
+          }
+        });
   }
 
   private void onApplied(

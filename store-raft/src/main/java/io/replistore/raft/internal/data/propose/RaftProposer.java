@@ -122,12 +122,11 @@ public final class RaftProposer implements Proposer {
   Optional<WriteObstacle> obstacleTo(Command command) {
     return admission
         .apply(command)
-        .map(
-            obstacle ->
-                obstacle.isTemporary() && pendingCount.get() > Math.max(1, pendingMax / 2)
-                    ? new WriteObstacle(
-                        new OverloadedException("pendingRequestsMax", pendingMax), false)
-                    : obstacle);
+        .map(obstacle ->
+            obstacle.isTemporary() && pendingCount.get() > Math.max(1, pendingMax / 2)
+                ? new WriteObstacle(
+                    new OverloadedException("pendingRequestsMax", pendingMax), false)
+                : obstacle);
   }
 
   /** Notifies the pending proposals, on a thread that may send. */
@@ -166,15 +165,12 @@ public final class RaftProposer implements Proposer {
   public List<CompletableFuture<Outcome>> proposeAsLeader(
       List<EncodedCommand> commands, Duration timeout) {
     List<CompletableFuture<Outcome>> outcomes = new ArrayList<>();
-    log.addTogether(
-        () -> {
-          for (EncodedCommand command : commands) {
-            outcomes.add(
-                begin(
-                    new LeaderProposal(this, command, LeaderProposal.ANY_TERM, timeout),
-                    pendingMax));
-          }
-        });
+    log.addTogether(() -> {
+      for (EncodedCommand command : commands) {
+        outcomes.add(
+            begin(new LeaderProposal(this, command, LeaderProposal.ANY_TERM, timeout), pendingMax));
+      }
+    });
     return outcomes;
   }
 

@@ -32,11 +32,10 @@ record ClusterSpace(List<MemberId> voters, List<SpaceReport> reports, Set<Member
     long running = voters.stream().filter(voter -> !silent.contains(voter)).count();
     long exhausted = full.stream().filter(voter -> voter.level() != Level.CROWDED).count();
     return full.stream()
-        .filter(
-            voter ->
-                voter.level() == Level.OUTGROWN
-                    || (voter.level() == Level.FULL && running - exhausted <= half)
-                    || areMostFull)
+        .filter(voter ->
+            voter.level() == Level.OUTGROWN
+                || (voter.level() == Level.FULL && running - exhausted <= half)
+                || areMostFull)
         .min(Comparator.comparing(SpaceReport::isReclaiming));
   }
 

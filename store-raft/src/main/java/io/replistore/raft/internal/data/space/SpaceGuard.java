@@ -101,9 +101,8 @@ public final class SpaceGuard {
     boolean isBehind = awaitsSnapshot();
     Optional<SpaceReport> asked =
         leader(own)
-            .filter(
-                leader ->
-                    isBehind && !snapshots.isInstalling() && leader.member().equals(receiver));
+            .filter(leader ->
+                isBehind && !snapshots.isInstalling() && leader.member().equals(receiver));
     return new SpaceReport(
         state.self(),
         own.reportedLevel(),
@@ -154,10 +153,9 @@ public final class SpaceGuard {
 
   private Optional<SpacePlan.MissedLog> missedLog(SpacePlan own) {
     return leader(own)
-        .map(
-            leader ->
-                new SpacePlan.MissedLog(
-                    leader.writtenBytes() - size().writtenBytes(), leader.snapshotBytes()));
+        .map(leader ->
+            new SpacePlan.MissedLog(
+                leader.writtenBytes() - size().writtenBytes(), leader.snapshotBytes()));
   }
 
   private StoreSize size() {

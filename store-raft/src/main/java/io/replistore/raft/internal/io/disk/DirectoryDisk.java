@@ -83,13 +83,12 @@ public final class DirectoryDisk implements MemberDisk {
   /** The owner of {@code directory}; empty if the directory has never been used. */
   public static Optional<Owner> ownerOf(Path directory) throws IOException {
     return DataDirectory.read(directory)
-        .map(
-            found ->
-                new Owner(
-                    found.cluster(),
-                    MemberId.of(found.member()),
-                    found.clusterId().id(),
-                    found.index()));
+        .map(found ->
+            new Owner(
+                found.cluster(),
+                MemberId.of(found.member()),
+                found.clusterId().id(),
+                found.index()));
   }
 
   /**

@@ -81,10 +81,9 @@ public final class GuardedNode extends VotingNode {
     this.heldPromise = new HeldPromise(electionTimeout::now, electionTimeout::heartbeatInterval);
 
     // The thread that detects the change must not block on the node's lock.
-    electionTimeout.whenChanged(
-        () -> {
-          Future<?> unused = RpcUtils.runInThread(this::adjustTimeouts);
-        });
+    electionTimeout.whenChanged(() -> {
+      Future<?> unused = RpcUtils.runInThread(this::adjustTimeouts);
+    });
   }
 
   /** Where this node's threads report their errors. */

@@ -95,12 +95,11 @@ public final class HistoryGuard {
   boolean admits(AppendEntriesRequest request) {
     AppliedEntry own = applied.get();
     long committed = committedIndex.getAsLong();
-    return passes(
-        () -> {
-          if (own.index() > 0 && isCurrent(request.getTerm())) {
-            check(request, own, committed);
-          }
-        });
+    return passes(() -> {
+      if (own.index() > 0 && isCurrent(request.getTerm())) {
+        check(request, own, committed);
+      }
+    });
   }
 
   /** Whether the node may handle {@code request}. An older snapshot alone proves nothing. */
@@ -108,13 +107,12 @@ public final class HistoryGuard {
     AppliedEntry own = applied.get();
     long committed = committedIndex.getAsLong();
     SnapshotMeta last = request.getMeta();
-    return passes(
-        () -> {
-          if (isCurrent(request.getTerm())) {
-            long index = last.getLastIncludedIndex();
-            checkTerm("the leader's snapshot", index, last.getLastIncludedTerm(), own, committed);
-          }
-        });
+    return passes(() -> {
+      if (isCurrent(request.getTerm())) {
+        long index = last.getLastIncludedIndex();
+        checkTerm("the leader's snapshot", index, last.getLastIncludedTerm(), own, committed);
+      }
+    });
   }
 
   /**
@@ -124,13 +122,12 @@ public final class HistoryGuard {
    * @param before what this member had applied by then
    */
   boolean admitsReadIndex(long readIndex, AppliedEntry before) {
-    return passes(
-        () -> {
-          if (readIndex < before.index()) {
-            throw Divergence.failure(
-                "the leader's commit index is " + readIndex + ", but " + before.describe());
-          }
-        });
+    return passes(() -> {
+      if (readIndex < before.index()) {
+        throw Divergence.failure(
+            "the leader's commit index is " + readIndex + ", but " + before.describe());
+      }
+    });
   }
 
   /**

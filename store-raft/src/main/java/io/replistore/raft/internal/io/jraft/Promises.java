@@ -59,9 +59,8 @@ public final class Promises {
   }
 
   private synchronized void onDeclined(MemberId from, HeldPromise.Declined declined) {
-    sent.removeIf(
-        promise ->
-            declined.covers(promise.entry()) && PeerIds.memberAt(promise.follower()).equals(from));
+    sent.removeIf(promise ->
+        declined.covers(promise.entry()) && PeerIds.memberAt(promise.follower()).equals(from));
     newest = sent.isEmpty() ? new LogId() : sent.getLast().entry();
   }
 

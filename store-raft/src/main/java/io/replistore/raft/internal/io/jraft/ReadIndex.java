@@ -74,14 +74,13 @@ final class ReadIndex {
 
   /** See {@link io.replistore.raft.internal.common.context.RaftPort#readIndex}. */
   void read(ReadListener listener) {
-    query(
-        index -> {
-          if (index == NONE) {
-            listener.onRead(false);
-          } else if (!mustWait(index, listener)) {
-            listener.onRead(true);
-          }
-        });
+    query(index -> {
+      if (index == NONE) {
+        listener.onRead(false);
+      } else if (!mustWait(index, listener)) {
+        listener.onRead(true);
+      }
+    });
   }
 
   /**

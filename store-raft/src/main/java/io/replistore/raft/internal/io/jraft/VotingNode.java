@@ -33,11 +33,10 @@ abstract class VotingNode extends NodeImpl {
 
   @Override
   public Message handleRequestVoteRequest(RequestVoteRequest request) {
-    return unlessLogFails(
-        () ->
-            guard.isPresent()
-                ? guard.get().vote(() -> vote(request), () -> rejection(request))
-                : vote(request));
+    return unlessLogFails(() ->
+        guard.isPresent()
+            ? guard.get().vote(() -> vote(request), () -> rejection(request))
+            : vote(request));
   }
 
   /**

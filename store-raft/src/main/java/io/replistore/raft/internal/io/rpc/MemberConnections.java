@@ -101,11 +101,10 @@ public final class MemberConnections implements AutoCloseable {
     if (!context.config().leaderLeaseReads()) {
       CrashFailover failover = node.crashFailover();
       incoming.observeAppends(failover::onAppend);
-      peers.whenGone(
-          name -> {
-            MemberId member = MemberId.of(name);
-            failover.onGone(member, known.get(member).roundTrip(), () -> peers.isGone(name));
-          });
+      peers.whenGone(name -> {
+        MemberId member = MemberId.of(name);
+        failover.onGone(member, known.get(member).roundTrip(), () -> peers.isGone(name));
+      });
     }
     incoming.connect(node.service());
   }

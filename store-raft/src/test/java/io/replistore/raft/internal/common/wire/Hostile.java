@@ -85,24 +85,22 @@ public final class Hostile {
 
   /** The handshake that a member sends first. */
   public static byte[] handshake(String cluster, String from, String to) {
-    return framed(
-        out -> {
-          out.writeInt(MAGIC);
-          out.writeShort(VERSION);
-          out.writeUTF(cluster);
-          out.writeUTF(from);
-          out.writeUTF(to);
-        });
+    return framed(out -> {
+      out.writeInt(MAGIC);
+      out.writeShort(VERSION);
+      out.writeUTF(cluster);
+      out.writeUTF(from);
+      out.writeUTF(to);
+    });
   }
 
   private static byte[] acceptance(String name) {
-    return framed(
-        out -> {
-          out.writeInt(MAGIC);
-          out.writeShort(VERSION);
-          out.writeByte(0);
-          out.writeUTF(name);
-        });
+    return framed(out -> {
+      out.writeInt(MAGIC);
+      out.writeShort(VERSION);
+      out.writeByte(0);
+      out.writeUTF(name);
+    });
   }
 
   /** The frame of a request. */
@@ -111,15 +109,14 @@ public final class Hostile {
   }
 
   private static byte[] frame(int kind, long id, Body body) {
-    return framed(
-        out -> {
-          out.writeByte(VERSION);
-          out.writeByte(kind);
-          out.writeByte(body.type());
-          out.writeByte(0);
-          out.writeLong(id);
-          out.write(body.content());
-        });
+    return framed(out -> {
+      out.writeByte(VERSION);
+      out.writeByte(kind);
+      out.writeByte(body.type());
+      out.writeByte(0);
+      out.writeLong(id);
+      out.write(body.content());
+    });
   }
 
   private interface Content {

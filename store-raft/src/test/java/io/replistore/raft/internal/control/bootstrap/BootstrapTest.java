@@ -32,11 +32,10 @@ class BootstrapTest {
   private final List<Integer> decisions = new ArrayList<>();
   private Runnable whileStarting = () -> {};
   private final FakeNode node =
-      new FakeNode(
-          start -> {
-            whileStarting.run();
-            decisions.add(start.incarnation());
-          });
+      new FakeNode(start -> {
+        whileStarting.run();
+        decisions.add(start.incarnation());
+      });
   private final ManualTicker ticker = new ManualTicker();
 
   private EmptyMember bootstrap(Rule rule, long base) {

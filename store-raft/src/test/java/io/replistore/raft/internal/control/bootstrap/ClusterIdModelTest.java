@@ -72,11 +72,10 @@ class ClusterIdModelTest {
               members,
               new ManualTicker(),
               new BootstrapSettings(Rule.ALL, members.others(), 0, Listening.NONE, false, false),
-              new FakeNode(
-                  decided -> {
-                    incarnation = decided.incarnation();
-                    started = true;
-                  }));
+              new FakeNode(decided -> {
+                incarnation = decided.incarnation();
+                started = true;
+              }));
       if (!started) {
         bootstrap.start();
       }
@@ -163,11 +162,8 @@ class ClusterIdModelTest {
   private void assertNoOtherData(long present) {
     assertThat(nodes)
         .as("disks with the data of another cluster, after %s", steps)
-        .noneMatch(
-            node ->
-                node.entries > 0
-                    && node.clusterId != present
-                    && bootstrapped.contains(node.clusterId));
+        .noneMatch(node ->
+            node.entries > 0 && node.clusterId != present && bootstrapped.contains(node.clusterId));
   }
 
   private void step(Random random) {

@@ -117,10 +117,9 @@ class LeadershipListenersTest {
   @Test
   void addListener_afterExecutorShutdown_isNeverCalled() {
     listen(
-        view(
-            task -> {
-              throw new RejectedExecutionException();
-            }));
+        view(task -> {
+          throw new RejectedExecutionException();
+        }));
 
     assertThat(received).isEmpty();
   }

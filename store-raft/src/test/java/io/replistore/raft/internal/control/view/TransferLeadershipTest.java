@@ -40,9 +40,8 @@ class TransferLeadershipTest {
     leadership.follow(OTHER, 1);
     MemberContext context =
         new FakeContext(members, leadership, new ManualTicker())
-            .with(
-                config ->
-                    config.requestTimeout(requestTimeout).electionTimeout(Duration.ofMillis(50)));
+            .with(config ->
+                config.requestTimeout(requestTimeout).electionTimeout(Duration.ofMillis(50)));
     BiFunction<MemberId, Duration, CompletableFuture<?>> transfer =
         (target, timeout) -> {
           if (requested.incrementAndGet() == successful) {

@@ -42,11 +42,10 @@ class BatcherTest {
 
   /** Sends one batch so that the next has to wait, and clears the record of it. */
   private void fillPipeline() {
-    batcher.addTogether(
-        () -> {
-          add(0, 1, "first");
-          add(0, 1, "first");
-        });
+    batcher.addTogether(() -> {
+      add(0, 1, "first");
+      add(0, 1, "first");
+    });
     assertThat(sent).hasSize(1);
     sent.clear();
   }
@@ -156,12 +155,11 @@ class BatcherTest {
 
   @Test
   void addTogether_isOneBatchEvenIfNothingIsInFlight() {
-    batcher.addTogether(
-        () -> {
-          add(1, 1, "a");
-          add(2, 1, "a");
-          add(3, 1, "a");
-        });
+    batcher.addTogether(() -> {
+      add(1, 1, "a");
+      add(2, 1, "a");
+      add(3, 1, "a");
+    });
 
     assertThat(sent).containsExactly(List.of(1, 2, 3));
   }
@@ -244,12 +242,11 @@ class BatcherTest {
             },
             () -> nanos);
 
-    rejected.addTogether(
-        () -> {
-          for (int i = 0; i < 100_000; i++) {
-            rejected.add(new TestItem(i, 1, i % 2 == 0 ? "a" : "b"));
-          }
-        });
+    rejected.addTogether(() -> {
+      for (int i = 0; i < 100_000; i++) {
+        rejected.add(new TestItem(i, 1, i % 2 == 0 ? "a" : "b"));
+      }
+    });
 
     assertThat(carriedOn[0]).isEqualTo(100_000);
   }

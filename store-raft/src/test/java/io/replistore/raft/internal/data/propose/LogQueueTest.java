@@ -67,12 +67,11 @@ class LogQueueTest {
   }
 
   private void add(String... names) {
-    log.addTogether(
-        () -> {
-          for (String name : names) {
-            log.add(COMMAND, 1, new RecordingListener(name, reported));
-          }
-        });
+    log.addTogether(() -> {
+      for (String name : names) {
+        log.add(COMMAND, 1, new RecordingListener(name, reported));
+      }
+    });
   }
 
   @Test

@@ -371,9 +371,8 @@ class RaftProposerTest {
     leadership.lead(3);
     NoSpaceException full = new NoSpaceException("the disk is full", 1, 1);
     Command large = put(100);
-    proposer.admitBy(
-        command ->
-            command.equals(large) ? Optional.of(new WriteObstacle(full, true)) : Optional.empty());
+    proposer.admitBy(command ->
+        command.equals(large) ? Optional.of(new WriteObstacle(full, true)) : Optional.empty());
 
     CompletableFuture<Outcome> waiting = proposer.propose(new Proposal(large, TIMEOUT));
     assertThat(Failure.of(proposer.propose(new Proposal(large, TIMEOUT))))

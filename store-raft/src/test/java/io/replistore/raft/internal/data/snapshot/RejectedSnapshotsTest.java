@@ -74,10 +74,9 @@ class RejectedSnapshotsTest {
         new RejectedSnapshots(
             node,
             PEER::equals,
-            new SnapshotReads(
-                task -> {
-                  throw new RejectedExecutionException("full");
-                }),
+            new SnapshotReads(task -> {
+              throw new RejectedExecutionException("full");
+            }),
             () -> true);
     isRead.complete(null);
 

@@ -59,10 +59,9 @@ class SnapshotPolicyTest {
 
   @Test
   void check_snapshotCannotBegin_beginsTheNext() {
-    policy.onDue(
-        () -> {
-          throw new IllegalStateException("for a moment");
-        });
+    policy.onDue(() -> {
+      throw new IllegalStateException("for a moment");
+    });
     assertThatThrownBy(() -> apply(ENTRIES, 0)).isInstanceOf(IllegalStateException.class);
 
     listen();

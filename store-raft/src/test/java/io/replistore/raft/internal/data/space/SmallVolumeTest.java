@@ -123,10 +123,9 @@ class SmallVolumeTest {
     overwrite(store, 8);
     await()
         .atMost(TIMEOUT)
-        .until(
-            () ->
-                reserveBytes("a") > 3 * MIB / 2
-                    && store.status().alarms().contains(Alarm.LOW_DISK_SPACE));
+        .until(() ->
+            reserveBytes("a") > 3 * MIB / 2
+                && store.status().alarms().contains(Alarm.LOW_DISK_SPACE));
     assertThat(store.cluster().localHealth().healthy()).isTrue();
 
     isFilling = true;
@@ -142,10 +141,9 @@ class SmallVolumeTest {
     restarted.kv().compact(restarted.kv().delete(KEY).header().revision());
     await()
         .atMost(TIMEOUT)
-        .until(
-            () ->
-                restarted.monitoring().diskFreeBytes().orElse(0) > 6 * MIB
-                    && restarted.cluster().localHealth().healthy());
+        .until(() ->
+            restarted.monitoring().diskFreeBytes().orElse(0) > 6 * MIB
+                && restarted.cluster().localHealth().healthy());
     restarted.kv().put("last", "1");
   }
 
@@ -211,11 +209,10 @@ class SmallVolumeTest {
     await()
         .atMost(TIMEOUT)
         .ignoreExceptions()
-        .until(
-            () -> {
-              store.cluster().transferLeadership(MemberId.of("b"));
-              return store.status().isLeader();
-            });
+        .until(() -> {
+          store.cluster().transferLeadership(MemberId.of("b"));
+          return store.status().isLeader();
+        });
   }
 
   private NetworkPort openPort(LocalMember local, Network.Acceptor acceptor) {

@@ -139,11 +139,10 @@ class SpacePlanTest {
           s.alone();
         };
     Consumer<Situation> mostlyCompacted =
-        LARGE_VOLUME.andThen(
-            s -> {
-              s.data(1).compacted = 50;
-              s.revisions = 51;
-            });
+        LARGE_VOLUME.andThen(s -> {
+          s.data(1).compacted = 50;
+          s.revisions = 51;
+        });
     Consumer<Situation> withGarbage =
         s -> {
           s.data(300).compacted = 100;
@@ -233,11 +232,10 @@ class SpacePlanTest {
             .then(s -> s.fruitlessRuns = 3),
         row("a full member with space again takes its reserve back", "OUTGROWN COMPACT", fullOfLog)
             .then(s -> s.fruitlessRuns = 3)
-            .then(
-                s -> {
-                  s.free += s.log;
-                  s.log = 0;
-                }));
+            .then(s -> {
+              s.free += s.log;
+              s.log = 0;
+            }));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -251,11 +249,10 @@ class SpacePlanTest {
   void allowance(String name, long volume, long data, long missed, long snapshot, long expected) {
     SpacePlan plan =
         Situation.planAfter(
-            List.of(
-                s -> {
-                  s.volume = volume;
-                  s.data(data).alone().reserve = Math.min(s.reserve, 64);
-                }));
+            List.of(s -> {
+              s.volume = volume;
+              s.data(data).alone().reserve = Math.min(s.reserve, 64);
+            }));
 
     Optional<MissedLog> log = Optional.of(new MissedLog(missed * MIB, snapshot * MIB));
 

@@ -60,11 +60,10 @@ class EarlyCommitTest {
   private static List<PeerId> peers(String names) {
     return names
         .chars()
-        .mapToObj(
-            name ->
-                new PeerId(
-                    Character.toString(Character.toLowerCase(name)),
-                    Character.isUpperCase(name) ? 2 : 1))
+        .mapToObj(name ->
+            new PeerId(
+                Character.toString(Character.toLowerCase(name)),
+                Character.isUpperCase(name) ? 2 : 1))
         .toList();
   }
 }

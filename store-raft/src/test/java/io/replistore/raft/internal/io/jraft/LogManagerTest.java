@@ -175,10 +175,9 @@ class LogManagerTest {
   @Test
   void appendEntries_throws_rejectsFurtherEntries() {
     Error failure = new OutOfMemoryError("on purpose");
-    log.addLastLogIndexListener(
-        index -> {
-          throw failure;
-        });
+    log.addLastLogIndexListener(index -> {
+      throw failure;
+    });
 
     assertThatThrownBy(() -> append(1)).isSameAs(failure);
     assertThat(errors).singleElement().isInstanceOf(RaftException.class);
@@ -248,10 +247,9 @@ class LogManagerTest {
 
   @Test
   void getLastLogId_writeThrows_endsWithAnError() {
-    assertEndsWithAnError(
-        () -> {
-          throw new IllegalStateException("on purpose");
-        });
+    assertEndsWithAnError(() -> {
+      throw new IllegalStateException("on purpose");
+    });
   }
 
   /** Holds the disk thread in an earlier write, so that the request itself triggers the flush. */

@@ -13,10 +13,9 @@ class NonRejectingPoolTest {
   private final NonRejectingPool pool = new NonRejectingPool("pool-");
 
   private void noMoreThreads() {
-    pool.setThreadFactory(
-        task -> {
-          throw new OutOfMemoryError("unable to create native thread");
-        });
+    pool.setThreadFactory(task -> {
+      throw new OutOfMemoryError("unable to create native thread");
+    });
   }
 
   @AfterEach
@@ -44,11 +43,10 @@ class NonRejectingPoolTest {
   void submit_noFurtherThreadCanBeCreated_existingOneRunsIt() throws Exception {
     CountDownLatch gate = new CountDownLatch(1);
     Future<Thread> first =
-        pool.submit(
-            () -> {
-              gate.await();
-              return Thread.currentThread();
-            });
+        pool.submit(() -> {
+          gate.await();
+          return Thread.currentThread();
+        });
     noMoreThreads();
     Future<Thread> second = pool.submit(Thread::currentThread);
     assertThat(second.isDone()).isFalse();
@@ -59,11 +57,10 @@ class NonRejectingPoolTest {
   @Test
   void submit_onlyThreadExitsAndNoOtherCanBeCreated_itStillRunsTheTask() throws Exception {
     CountDownLatch gate = new CountDownLatch(1);
-    pool.execute(
-        () -> {
-          awaitQuietly(gate);
-          throw new IllegalStateException("ends its thread");
-        });
+    pool.execute(() -> {
+      awaitQuietly(gate);
+      throw new IllegalStateException("ends its thread");
+    });
     noMoreThreads();
     Future<Thread> second = pool.submit(Thread::currentThread);
     gate.countDown();

@@ -43,11 +43,10 @@ class RetryingSnapshotStorageTest {
   void close_renameOfTheSnapshotFailsOnce_isRetried() throws IOException {
     Path snapshots = root.resolve("snapshots");
     SnapshotWriter writer =
-        begin(
-            millis -> {
-              Files.delete(snapshots);
-              Files.createDirectory(snapshots);
-            });
+        begin(millis -> {
+          Files.delete(snapshots);
+          Files.createDirectory(snapshots);
+        });
     Files.delete(snapshots);
     Files.createFile(snapshots);
 

@@ -51,9 +51,8 @@ class PeerServiceTest {
       new ForwardedWrites(
           (commands, timeout) ->
               commands.stream()
-                  .map(
-                      command ->
-                          propose.apply(CommandCodec.decode(command.bytes()).command(), timeout))
+                  .map(command ->
+                      propose.apply(CommandCodec.decode(command.bytes()).command(), timeout))
                   .toList(),
           command ->
               Optional.<Exception>of(new NoSpaceException(1, 1))

@@ -55,11 +55,10 @@ class RaftRequestsTest extends RaftRequestsFixture {
     assertThat(handle(append(PEER))).containsExactly("rejected: the member is closing");
 
     clusterId.onCommitted(7);
-    requests.setInlineHandler(
-        (term, handling) -> {
-          handling.run();
-          return true;
-        });
+    requests.setInlineHandler((term, handling) -> {
+      handling.run();
+      return true;
+    });
     requests.connect(new ClosingNode());
     assertThat(handleInline(append(PEER))).containsExactly("rejected: the member is closing");
   }

@@ -43,14 +43,13 @@ class RaftRequestsThreadsTest extends RaftRequestsFixture {
     assertThat(all(PEER).stream().map(this::handleInline)).containsOnly(List.of());
 
     long term = append(PEER).getTerm();
-    requests.setInlineHandler(
-        (requested, handling) -> {
-          if (requested > term) {
-            return false;
-          }
-          handling.run();
-          return true;
-        });
+    requests.setInlineHandler((requested, handling) -> {
+      if (requested > term) {
+        return false;
+      }
+      handling.run();
+      return true;
+    });
     assertThat(all(PEER).stream().map(this::handleInline))
         .containsExactly(
             List.of(), List.of("response 2"), List.of(), List.of(), List.of("response 0"));
@@ -84,11 +83,10 @@ class RaftRequestsThreadsTest extends RaftRequestsFixture {
   @Test
   void handleInline_clusterIdIsUncertain_takesNothing() {
     requests.connect(new FakeNode());
-    requests.setInlineHandler(
-        (term, handling) -> {
-          handling.run();
-          return true;
-        });
+    requests.setInlineHandler((term, handling) -> {
+      handling.run();
+      return true;
+    });
 
     assertThat(all(PEER).stream().map(this::handleInline)).containsOnly(List.of());
   }

@@ -24,8 +24,7 @@ public final class DeclaredJobs {
 
   public boolean contains(Bytes namespace, String id) {
     return ids.entrySet().stream()
-        .anyMatch(
-            host ->
-                host.getValue().contains(id) && host.getKey().store().prefix().equals(namespace));
+        .anyMatch(host ->
+            host.getValue().contains(id) && host.getKey().store().prefix().equals(namespace));
   }
 }

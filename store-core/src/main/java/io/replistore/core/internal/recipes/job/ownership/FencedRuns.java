@@ -190,11 +190,10 @@ final class FencedRuns {
     CompletableFuture<?> unused =
         ownership
             .beforeRelease(hold)
-            .thenRun(
-                () -> {
-                  takeHandOver(hold).complete(null);
-                  checkDrained();
-                });
+            .thenRun(() -> {
+              takeHandOver(hold).complete(null);
+              checkDrained();
+            });
   }
 
   private synchronized CompletableFuture<Void> takeHandOver(Hold hold) {

@@ -275,11 +275,10 @@ public final class JobHost {
 
   /** Calls {@code closer} when this instance has left all elections and groups. */
   public Subscription onClose(Runnable closer) {
-    return onCloseAwait(
-        () -> {
-          closer.run();
-          return CompletableFuture.completedFuture(null);
-        });
+    return onCloseAwait(() -> {
+      closer.run();
+      return CompletableFuture.completedFuture(null);
+    });
   }
 
   /** As {@link #onClose}, for a last request to the store. */

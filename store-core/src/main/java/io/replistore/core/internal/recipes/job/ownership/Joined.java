@@ -45,11 +45,10 @@ abstract sealed class Joined permits JoinedElection, JoinedGroup {
                   over.complete(null);
                 });
     CompletableFuture<?> unused =
-        withdrawn.whenComplete(
-            (none, failure) -> {
-              timer.close();
-              over.complete(null);
-            });
+        withdrawn.whenComplete((none, failure) -> {
+          timer.close();
+          over.complete(null);
+        });
     return over;
   }
 

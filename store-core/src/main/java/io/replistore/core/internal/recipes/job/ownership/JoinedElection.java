@@ -143,11 +143,10 @@ final class JoinedElection extends Joined implements CandidateListener {
     // The leadership itself reports no loss if the application resigns.
     Optional.ofNullable(won).ifPresent(ended -> runs.onLost(new Hold(0, ended), reason));
     try {
-      publish(
-          () -> {
-            listenerStatus.onWorking();
-            listener.onRevoked(election.name(), reason);
-          });
+      publish(() -> {
+        listenerStatus.onWorking();
+        listener.onRevoked(election.name(), reason);
+      });
     } finally {
       term.complete(null);
     }

@@ -49,11 +49,10 @@ public final class OtherOwners {
     long now = nanos.getAsLong();
     PartitionOwner owner = current.get(number);
     return Optional.ofNullable(owner == null ? former.get(number) : new Former(owner, now))
-        .map(
-            last ->
-                new Predecessor(
-                    last.owner().value().utf8(),
-                    last.owner().token().value(),
-                    Duration.ofNanos(now - last.untilNanos())));
+        .map(last ->
+            new Predecessor(
+                last.owner().value().utf8(),
+                last.owner().token().value(),
+                Duration.ofNanos(now - last.untilNanos())));
   }
 }

@@ -175,12 +175,11 @@ public final class Ownership {
 
   /** Detaches it from a host that continues with other jobs. Call it when it has left for good. */
   public void close() {
-    host.post(
-        () -> {
-          standby.close();
-          recordWait.close();
-          subscriptions.forEach(Subscription::close);
-        });
+    host.post(() -> {
+      standby.close();
+      recordWait.close();
+      subscriptions.forEach(Subscription::close);
+    });
   }
 
   void interruptRuns() {

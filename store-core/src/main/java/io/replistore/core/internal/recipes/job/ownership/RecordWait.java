@@ -46,11 +46,10 @@ final class RecordWait {
     }
     host.post(this::restartTimer);
     CompletableFuture<?> unused =
-        recorded.whenComplete(
-            (result, failure) -> {
-              end(release);
-              host.post(this::restartTimer);
-            });
+        recorded.whenComplete((result, failure) -> {
+          end(release);
+          host.post(this::restartTimer);
+        });
     return over;
   }
 

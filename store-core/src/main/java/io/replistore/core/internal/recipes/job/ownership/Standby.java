@@ -112,29 +112,27 @@ final class Standby {
     } else {
       change = () -> {};
     }
-    execute(
-        () -> {
-          change.run();
-          evictIfDue(defect);
-        });
+    execute(() -> {
+      change.run();
+      evictIfDue(defect);
+    });
   }
 
   /** Joining and leaving may wait for a lock, so they run outside the loop. */
   private void execute(Runnable change) {
     List<Runnable> due = List.copyOf(interrupts);
     interrupts.clear();
-    host.offload(
-        () -> {
-          try {
-            change.run();
-          } catch (StoreException e) {
-            log.debug("cannot join again {}", ownership.scope(), e);
-          } finally {
-            due.forEach(Runnable::run);
-            // The jitter separates unfit instances that leave and join at the same time.
-            host.after(Backoff.jittered(POLL), this::checkAgain);
-          }
-        });
+    host.offload(() -> {
+      try {
+        change.run();
+      } catch (StoreException e) {
+        log.debug("cannot join again {}", ownership.scope(), e);
+      } finally {
+        due.forEach(Runnable::run);
+        // The jitter separates unfit instances that leave and join at the same time.
+        host.after(Backoff.jittered(POLL), this::checkAgain);
+      }
+    });
   }
 
   /**

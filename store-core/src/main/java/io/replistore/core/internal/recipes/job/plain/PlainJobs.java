@@ -72,17 +72,9 @@ public final class PlainJobs {
     sessions.checkPermitted("schedule");
     sessions.checkUsable();
     AtomicBoolean hasStarted = new AtomicBoolean();
-    return ManagedWork.start(
-            () ->
-                start(
-                        recipes,
-                        sessions,
-                        name,
-                        schedule,
-                        handler,
-                        options,
-                        hasStarted.getAndSet(true))
-                    ::close)
+    return ManagedWork.start(() ->
+        start(recipes, sessions, name, schedule, handler, options, hasStarted.getAndSet(true))
+            ::close)
         ::close;
   }
 

@@ -93,12 +93,11 @@ public final class DueRun {
     }
     RunFailures failures = new RunFailures(dispatcher.ownership(), timeout);
     try {
-      calls.forEach(
-          (partition, plan) -> {
-            if (dispatcher.mayStart(partition, plan)) {
-              failures.attempt(partition.hold, run -> call(partition, plan.due(), run, body));
-            }
-          });
+      calls.forEach((partition, plan) -> {
+        if (dispatcher.mayStart(partition, plan)) {
+          failures.attempt(partition.hold, run -> call(partition, plan.due(), run, body));
+        }
+      });
     } finally {
       dispatcher.onRunOver(hasSucceeded, failure);
       listener.onOver(calls, started);
@@ -116,13 +115,12 @@ public final class DueRun {
     started.add(partition);
     CompletableFuture<Outcome> outcome = new CompletableFuture<>();
     CompletableFuture<?> unused =
-        outcome.thenAccept(
-            how -> {
-              dispatcher
-                  .events()
-                  .add(how == Outcome.SUCCEEDED ? JobEvents.Count.RAN : JobEvents.Count.FAILED);
-              listener.onEnd(partition, due, how, true);
-            });
+        outcome.thenAccept(how -> {
+          dispatcher
+              .events()
+              .add(how == Outcome.SUCCEEDED ? JobEvents.Count.RAN : JobEvents.Count.FAILED);
+          listener.onEnd(partition, due, how, true);
+        });
     // As in the record, so that a repeated run sees the same due time.
     run.bind(
         () -> {

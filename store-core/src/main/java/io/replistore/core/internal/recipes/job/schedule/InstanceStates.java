@@ -168,12 +168,11 @@ public final class InstanceStates {
     return lastWrite
         .getAndSet(over)
         .thenCompose(turn -> host.store().async().txn(request(phase)))
-        .thenAccept(
-            result ->
-                result
-                    .range(0)
-                    .keyValues()
-                    .forEach(before -> everSwitchedOff.addAll(State.of(before).switchedOff())))
+        .thenAccept(result ->
+            result
+                .range(0)
+                .keyValues()
+                .forEach(before -> everSwitchedOff.addAll(State.of(before).switchedOff())))
         .whenComplete((written, failure) -> over.complete(null));
   }
 

@@ -93,11 +93,10 @@ public final class JobRunner implements HoldListener {
 
   public void start() {
 
-    host.post(
-        () -> {
-          ownership.addListener(this);
-          step();
-        });
+    host.post(() -> {
+      ownership.addListener(this);
+      step();
+    });
   }
 
   /** Starts no further run, and then leaves the records as a hand-over does. */

@@ -136,14 +136,13 @@ public final class JobStatus implements LocalJobs.Job {
 
   private StoredJob read(Runnable ifStale) {
     CompletableFuture<?> read =
-        Futures.of(
-                () ->
-                    setup
-                        .store()
-                        .store()
-                        .async()
-                        .kv()
-                        .range(partitions.keys().all(), RangeOptions::serializable))
+        Futures.of(() ->
+                setup
+                    .store()
+                    .store()
+                    .async()
+                    .kv()
+                    .range(partitions.keys().all(), RangeOptions::serializable))
             .thenAccept(range -> stored = range.keyValues());
     setup.store().awaitRead(read, ifStale);
     StoredJob found = StoredJob.of(stored.stream());

@@ -179,11 +179,9 @@ public final class JobStore {
         .filter(key -> isAbandoned(key, now) && delete(key))
         .forEach(key -> removed.add(RecipeKind.JOB.nameOf(key.key())));
     removed.removeAll(declared.keySet()); // They have only lost the records of an earlier layout.
-    removed.forEach(
-        id ->
-            log.info(
-                "deleted the records of a job that no longer runs job={}",
-                MessageText.line(id, 300)));
+    removed.forEach(id ->
+        log.info(
+            "deleted the records of a job that no longer runs job={}", MessageText.line(id, 300)));
     // No owner deletes dismissals, or the rerun requests of a removed job.
     store().kv().stream(RecipeKind.JOB.all(), RangeOptions::keysOnly)
         .map(key -> RecipeKind.JOB.nameOf(key.key()))
@@ -212,11 +210,10 @@ public final class JobStore {
     }
     return JobRecord.decode(stored.value())
         // A job whose next run is years away would otherwise stay for as long.
-        .map(
-            record ->
-                Times.min(
-                    Times.max(record.next(), record.updated()),
-                    record.updated().plus(Duration.ofDays(366))))
+        .map(record ->
+            Times.min(
+                Times.max(record.next(), record.updated()),
+                record.updated().plus(Duration.ofDays(366))))
         .filter(expected -> expected.plus(RECORD_RETENTION).isBefore(now))
         .isPresent();
   }

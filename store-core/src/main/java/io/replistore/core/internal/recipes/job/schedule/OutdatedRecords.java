@@ -56,12 +56,11 @@ final class OutdatedRecords {
         host.retry(
                 () -> CompletableFuture.supplyAsync(() -> deleteAll(batch), host::offload),
                 cause -> Optional.empty())
-            .whenComplete(
-                (isDone, failure) -> {
-                  isBusy = false;
-                  batch.forEach(one -> one.result().complete(failure == null && isDone));
-                  deleteWaiting();
-                });
+            .whenComplete((isDone, failure) -> {
+              isBusy = false;
+              batch.forEach(one -> one.result().complete(failure == null && isDone));
+              deleteWaiting();
+            });
   }
 
   /** Blocks. */

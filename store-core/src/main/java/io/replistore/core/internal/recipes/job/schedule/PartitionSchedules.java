@@ -242,11 +242,10 @@ final class PartitionSchedules {
     // All at once, so that they share a run.
     CompletableFuture<?> unused =
         writeAll(adopted)
-            .thenRun(
-                () -> {
-                  adopted.forEach(PartitionSchedule::adopted);
-                  onAdopted.run();
-                });
+            .thenRun(() -> {
+              adopted.forEach(PartitionSchedule::adopted);
+              onAdopted.run();
+            });
   }
 
   private PartitionSchedule adopt(

@@ -85,20 +85,19 @@ final class RecordWriter {
     JobRecord sent = partition.record(); // A retry may send a later one.
     CompletableFuture<?> unused =
         host.retry(() -> put(partition), cause -> pauseAfter(cause, partition, write))
-            .whenComplete(
-                (isHeld, failure) -> {
-                  if (failure == null) {
-                    partition.written(sent);
-                    events.onRecorded();
-                    finish(write, isHeld);
-                  } else if (!partition.hold.isHeld()) {
-                    finish(write, false);
-                  } else {
-                    events.onUnrecorded(Futures.cause(failure));
-                    partition.writeFailed();
-                    deleteIfOutdated(partition, write);
-                  }
-                });
+            .whenComplete((isHeld, failure) -> {
+              if (failure == null) {
+                partition.written(sent);
+                events.onRecorded();
+                finish(write, isHeld);
+              } else if (!partition.hold.isHeld()) {
+                finish(write, false);
+              } else {
+                events.onUnrecorded(Futures.cause(failure));
+                partition.writeFailed();
+                deleteIfOutdated(partition, write);
+              }
+            });
   }
 
   private void deleteIfOutdated(PartitionSchedule partition, Write write) {
@@ -110,13 +109,12 @@ final class RecordWriter {
     CompletableFuture<?> unused =
         outdated
             .delete(partition.hold, partition.record())
-            .thenAccept(
-                isDone -> {
-                  if (isDone) {
-                    partition.outdatedHandled(writes);
-                  }
-                  finish(write, partition.hold.isHeld());
-                });
+            .thenAccept(isDone -> {
+              if (isDone) {
+                partition.outdatedHandled(writes);
+              }
+              finish(write, partition.hold.isHeld());
+            });
   }
 
   private CompletableFuture<Boolean> put(PartitionSchedule partition) {

@@ -55,31 +55,28 @@ final class RegularRuns implements RunListener {
 
   @Override
   public void onEnd(PartitionSchedule partition, Instant due, Outcome outcome, boolean wasCalled) {
-    host.post(
-        () -> {
-          partitions.end(partition, due, outcome);
-          if (outcome == Outcome.INTERRUPTED && partition.record().isLastDueAt(due)) {
-            Instant now = partitions.now();
-            partition.interrupted(
-                NextRun.catchingUp(due, cadence.catchUp)
-                    .notBefore(Times.min(now.plus(REPEAT_PAUSE), cadence.following(due, now))));
-          }
-        });
+    host.post(() -> {
+      partitions.end(partition, due, outcome);
+      if (outcome == Outcome.INTERRUPTED && partition.record().isLastDueAt(due)) {
+        Instant now = partitions.now();
+        partition.interrupted(
+            NextRun.catchingUp(due, cadence.catchUp)
+                .notBefore(Times.min(now.plus(REPEAT_PAUSE), cadence.following(due, now))));
+      }
+    });
   }
 
   @Override
   public void onOver(Map<PartitionSchedule, NextRun> calls, Set<PartitionSchedule> started) {
-    host.post(
-        () -> {
-          calls.forEach(
-              (partition, plan) -> {
-                partition.ended();
-                if (!started.contains(partition)) {
-                  onNotStarted(partition, plan);
-                }
-              });
-          onClosed.run();
-        });
+    host.post(() -> {
+      calls.forEach((partition, plan) -> {
+        partition.ended();
+        if (!started.contains(partition)) {
+          onNotStarted(partition, plan);
+        }
+      });
+      onClosed.run();
+    });
   }
 
   private void onNotStarted(PartitionSchedule partition, NextRun plan) {

@@ -67,15 +67,13 @@ final class Rerun implements RunListener {
 
   @Override
   public void onEnd(PartitionSchedule partition, Instant due, Outcome outcome, boolean wasCalled) {
-    host.post(
-        () -> {
-          LastRun run =
-              new LastRun(due, starts.get(partition), partitions.now(), outcome, host.name());
-          CompletableFuture<?> unused =
-              partitions.write(
-                  partition,
-                  wasCalled ? ended(partition.record(), run) : pendingAgain(partition.record()));
-        });
+    host.post(() -> {
+      LastRun run = new LastRun(due, starts.get(partition), partitions.now(), outcome, host.name());
+      CompletableFuture<?> unused =
+          partitions.write(
+              partition,
+              wasCalled ? ended(partition.record(), run) : pendingAgain(partition.record()));
+    });
   }
 
   private static JobRecord pendingAgain(JobRecord record) {
@@ -100,9 +98,8 @@ final class Rerun implements RunListener {
   @Override
   public void onOver(Map<PartitionSchedule, NextRun> calls, Set<PartitionSchedule> started) {
     Map<Instant, Integer> counts = new TreeMap<>();
-    started.forEach(
-        partition ->
-            counts.merge(Objects.requireNonNull(calls.get(partition)).due(), 1, Integer::sum));
+    started.forEach(partition ->
+        counts.merge(Objects.requireNonNull(calls.get(partition)).due(), 1, Integer::sum));
     counts.forEach(events::onRerun);
     host.post(() -> over.complete(started.size() == calls.size()));
   }

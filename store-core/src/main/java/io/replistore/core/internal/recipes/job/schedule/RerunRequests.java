@@ -87,11 +87,10 @@ final class RerunRequests {
       KeyRange requests = JobKeys.requests(keys).all();
       Watcher watcher =
           host.store().watch().watch(requests, o -> o.from(Revision.of(emptyAt).next()), listener);
-      return Optional.of(
-          () -> {
-            isOpen.set(false);
-            watcher.close();
-          });
+      return Optional.of(() -> {
+        isOpen.set(false);
+        watcher.close();
+      });
     } catch (StoreException e) {
       log.debug("cannot watch the rerun requests of a job", e);
       return Optional.empty();

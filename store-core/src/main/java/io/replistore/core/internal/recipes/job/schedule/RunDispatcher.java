@@ -164,14 +164,13 @@ final class RunDispatcher {
       return false;
     }
     wasRerunLast = false;
-    calls.forEach(
-        (partition, plan) -> {
-          partitions.plan(
-              partition,
-              plan,
-              "this instance waited for the store, was paused or busy, or its clock was set");
-          partition.dispatched();
-        });
+    calls.forEach((partition, plan) -> {
+      partitions.plan(
+          partition,
+          plan,
+          "this instance waited for the store, was paused or busy, or its clock was set");
+      partition.dispatched();
+    });
     Instant first = due.get(0).plan().due();
     Duration period = Times.bounded(Duration.between(first, cadence.following(first, first)));
     // Slightly less, or the timer's lateness would add up over runs that always overlap.
@@ -191,12 +190,11 @@ final class RunDispatcher {
     CompletableFuture<?> unused =
         rerun
             .over()
-            .thenAccept(
-                isComplete -> {
-                  expiry.close();
-                  calls.keySet().forEach(PartitionSchedule::rerunEnded);
-                  afterRerun(active, isComplete);
-                });
+            .thenAccept(isComplete -> {
+              expiry.close();
+              calls.keySet().forEach(PartitionSchedule::rerunEnded);
+              afterRerun(active, isComplete);
+            });
   }
 
   /** The ticks that have fallen due meanwhile run late, as after a hand-over. */
@@ -223,11 +221,10 @@ final class RunDispatcher {
               run::run,
               cadence.isFixedDelay(),
               failure ->
-                  host.post(
-                      () -> {
-                        failure.ifPresent(this::end);
-                        onReady.run();
-                      }));
+                  host.post(() -> {
+                    failure.ifPresent(this::end);
+                    onReady.run();
+                  }));
     } catch (RejectedExecutionException e) {
       events.onRejected();
       return false;
@@ -300,13 +297,12 @@ final class RunDispatcher {
 
   /** A run has returned. {@code failure} is what one of its calls threw, outside an outage. */
   void onRunOver(boolean hasSucceeded, @Nullable Throwable failure) {
-    host.post(
-        () -> {
-          if (hasSucceeded) {
-            failing.onSucceeded();
-          } else if (failure != null) {
-            failing.onFailed(failure);
-          }
-        });
+    host.post(() -> {
+      if (hasSucceeded) {
+        failing.onSucceeded();
+      } else if (failure != null) {
+        failing.onFailed(failure);
+      }
+    });
   }
 }

@@ -123,10 +123,8 @@ final class RocksDatabase {
       ColumnFamilyOptions unused, Map<Table, ColumnFamilyOptions> familyOptions) {
     List<ColumnFamilyDescriptor> descriptors = new ArrayList<>();
     descriptors.add(new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, unused));
-    familyOptions.forEach(
-        (table, options) ->
-            descriptors.add(
-                new ColumnFamilyDescriptor(table.familyName().getBytes(UTF_8), options)));
+    familyOptions.forEach((table, options) ->
+        descriptors.add(new ColumnFamilyDescriptor(table.familyName().getBytes(UTF_8), options)));
     return descriptors;
   }
 

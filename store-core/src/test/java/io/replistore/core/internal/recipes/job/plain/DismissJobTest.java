@@ -40,13 +40,11 @@ class DismissJobTest extends PlainJobFixture {
     Instant now = Instant.EPOCH;
     JobRecord first = JobRecord.first(now);
     Map.of("stuck", first.adopted(token, 1, now), "removed", first.adopted(token - 1, 1, now))
-        .forEach(
-            (name, record) ->
-                store
-                    .kv()
-                    .put(
-                        JobKeys.record(RecipeKind.JOB.keys("election:e:" + name), 0),
-                        record.encode()));
+        .forEach((name, record) ->
+            store
+                .kv()
+                .put(
+                    JobKeys.record(RecipeKind.JOB.keys("election:e:" + name), 0), record.encode()));
     assertThat(admin.dismissJob("election:e:removed")).isFalse();
 
     minutes(2);

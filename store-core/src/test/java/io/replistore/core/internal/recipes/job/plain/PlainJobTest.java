@@ -389,10 +389,9 @@ class PlainJobTest extends PlainJobFixture {
       ScheduledJob job = small.coordination().schedule("j", MINUTELY, failing("a"));
       minutes(1);
       for (int bytes : List.of(1_000, 0)) {
-        assertThatThrownBy(
-                () ->
-                    IntStream.range(0, 1_000)
-                        .forEach(i -> small.kv().put("fill" + bytes + "/" + i, "x".repeat(bytes))))
+        assertThatThrownBy(() ->
+                IntStream.range(0, 1_000)
+                    .forEach(i -> small.kv().put("fill" + bytes + "/" + i, "x".repeat(bytes))))
             .isInstanceOf(NoSpaceException.class);
       }
       minutes(1);

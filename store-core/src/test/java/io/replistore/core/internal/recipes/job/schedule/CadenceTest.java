@@ -66,26 +66,26 @@ class CadenceTest {
   @CsvSource(
       textBlock =
           """
-      # situation,                    last run,    released, now,         catchUp, due,         missed
-      hand-over between ticks,        SUCCEEDED,   01:30,    01:31,       0,       02:00,       0
-      hand-over across a tick,        SUCCEEDED,   01:59,    02:02,       0,       02:00,       0
-      hand-over of a delayed tick,    SUCCEEDED,   02:40,    02:41,       0,       02:00,       0
-      stopped for long,               SUCCEEDED,   01:59,    02:05,       0,       03:00,       1
-      crash,                          SUCCEEDED,   ,         02:01,       0,       03:00,       1
-      crash with catchUp,             SUCCEEDED,   ,         02:30,       30,      02:00,       0
-      too late for catchUp,           SUCCEEDED,   ,         02:31,       30,      03:00,       1
-      outage or restore,              SUCCEEDED,   ,         09:20,       600,     09:00,       7
-      outage of months,               SUCCEEDED,   ,         12-24T09:20, 30,      12-24T09:00, 100
-      crash in a run,                 RUNNING,     ,         01:05,       0,       02:00,       1
-      crash in a run with catchUp,    RUNNING,     ,         01:05,       30,      01:00,       0
-      a later tick replaces it,       RUNNING,     ,         02:05,       600,     02:00,       1
-      shutdown timeout,               INTERRUPTED, 01:10,    01:11,       0,       02:00,       1
-      shutdown timeout with catchUp,  INTERRUPTED, 01:10,    01:11,       30,      01:00,       0
-      failure,                        FAILED,      ,         01:11,       30,      02:00,       0
-      timeout,                        TIMED_OUT,   01:10,    01:11,       30,      02:00,       0
-      clock is behind,                SUCCEEDED,   01:10,    00:20,       30,      02:00,       0
-      clock was far ahead,            SUCCEEDED,   01:10,    02-01T00:20, 30,      02-01T01:00, 0
-      """)
+          # situation,                    last run,    released, now,         catchUp, due,         missed
+          hand-over between ticks,        SUCCEEDED,   01:30,    01:31,       0,       02:00,       0
+          hand-over across a tick,        SUCCEEDED,   01:59,    02:02,       0,       02:00,       0
+          hand-over of a delayed tick,    SUCCEEDED,   02:40,    02:41,       0,       02:00,       0
+          stopped for long,               SUCCEEDED,   01:59,    02:05,       0,       03:00,       1
+          crash,                          SUCCEEDED,   ,         02:01,       0,       03:00,       1
+          crash with catchUp,             SUCCEEDED,   ,         02:30,       30,      02:00,       0
+          too late for catchUp,           SUCCEEDED,   ,         02:31,       30,      03:00,       1
+          outage or restore,              SUCCEEDED,   ,         09:20,       600,     09:00,       7
+          outage of months,               SUCCEEDED,   ,         12-24T09:20, 30,      12-24T09:00, 100
+          crash in a run,                 RUNNING,     ,         01:05,       0,       02:00,       1
+          crash in a run with catchUp,    RUNNING,     ,         01:05,       30,      01:00,       0
+          a later tick replaces it,       RUNNING,     ,         02:05,       600,     02:00,       1
+          shutdown timeout,               INTERRUPTED, 01:10,    01:11,       0,       02:00,       1
+          shutdown timeout with catchUp,  INTERRUPTED, 01:10,    01:11,       30,      01:00,       0
+          failure,                        FAILED,      ,         01:11,       30,      02:00,       0
+          timeout,                        TIMED_OUT,   01:10,    01:11,       30,      02:00,       0
+          clock is behind,                SUCCEEDED,   01:10,    00:20,       30,      02:00,       0
+          clock was far ahead,            SUCCEEDED,   01:10,    02-01T00:20, 30,      02-01T01:00, 0
+          """)
   void cron_resumes(
       String situation,
       Outcome last,
@@ -113,11 +113,11 @@ class CadenceTest {
   @CsvSource(
       textBlock =
           """
-      # situation,                    released, seconds behind, due in seconds after 01:00
-      hand-over,                      true,     60,             4
-      crash after a checkpoint,       false,    60,             4
-      hand-over to a clock far behind, true,    70,             -68
-      """)
+          # situation,                    released, seconds behind, due in seconds after 01:00
+          hand-over,                      true,     60,             4
+          crash after a checkpoint,       false,    60,             4
+          hand-over to a clock far behind, true,    70,             -68
+          """)
   void frequentCron_toleratesAMinuteOfSkewForARecordedTick(
       String situation, boolean isReleased, int secondsBehind, int dueSeconds) {
     Instant tick = at("01:00");
@@ -201,21 +201,21 @@ class CadenceTest {
   @CsvSource(
       textBlock =
           """
-      # situation,               last run,  from,       fixedDelay, period, initial, now,         starts
-      delay counts from the end, SUCCEEDED, RECORDING,  true,       60,     0,       01:30,       02:10
-      rate counts from the due,  SUCCEEDED, RECORDING,  false,      60,     0,       01:30,       02:00
-      shorter period,            SUCCEEDED, RECORDING,  true,       30,     0,       01:30,       01:40
-      longer period,             SUCCEEDED, RECORDING,  true,       120,    0,       01:30,       03:10
-      sole instance,             SUCCEEDED, STARTUP,    true,       60,     5,       01:30,       01:35
-      warming up,                SUCCEEDED, RECORDING,  true,       60,     5,       02:09,       02:14
-      warming up for too long,   SUCCEEDED, RECORDING,  true,       60,     5,       02:19,       02:20
-      interrupted,               RUNNING,   RECORDING,  true,       60,     0,       01:20,       01:20
-      sole and interrupted,      RUNNING,   STARTUP,    true,       60,     5,       01:20,       01:25
-      no time to warm up,        RUNNING,   STARTUP,    true,       60,     60,      01:20,       01:00
-      too late for catchUp,      RUNNING,   RECORDING,  true,       60,     0,       01:40,       02:00
-      after 0.4.0,               SUCCEEDED, UNRECORDED, true,       60,     0,       05:00,       06:00
-      clock was far ahead,       SUCCEEDED, RECORDING,  true,       60,     0,       02-01T00:00, 02-01T01:00
-      """)
+          # situation,               last run,  from,       fixedDelay, period, initial, now,         starts
+          delay counts from the end, SUCCEEDED, RECORDING,  true,       60,     0,       01:30,       02:10
+          rate counts from the due,  SUCCEEDED, RECORDING,  false,      60,     0,       01:30,       02:00
+          shorter period,            SUCCEEDED, RECORDING,  true,       30,     0,       01:30,       01:40
+          longer period,             SUCCEEDED, RECORDING,  true,       120,    0,       01:30,       03:10
+          sole instance,             SUCCEEDED, STARTUP,    true,       60,     5,       01:30,       01:35
+          warming up,                SUCCEEDED, RECORDING,  true,       60,     5,       02:09,       02:14
+          warming up for too long,   SUCCEEDED, RECORDING,  true,       60,     5,       02:19,       02:20
+          interrupted,               RUNNING,   RECORDING,  true,       60,     0,       01:20,       01:20
+          sole and interrupted,      RUNNING,   STARTUP,    true,       60,     5,       01:20,       01:25
+          no time to warm up,        RUNNING,   STARTUP,    true,       60,     60,      01:20,       01:00
+          too late for catchUp,      RUNNING,   RECORDING,  true,       60,     0,       01:40,       02:00
+          after 0.4.0,               SUCCEEDED, UNRECORDED, true,       60,     0,       05:00,       06:00
+          clock was far ahead,       SUCCEEDED, RECORDING,  true,       60,     0,       02-01T00:00, 02-01T01:00
+          """)
   void interval_resumes(
       String situation,
       Outcome last,
@@ -240,11 +240,8 @@ class CadenceTest {
   void cron_longOutageOfAnIrregularSchedule_listsTheLatestTicks() {
     Cadence cadence =
         cron(
-            HOURLY.and(
-                time ->
-                    time.getHour() >= 9
-                        && time.getHour() <= 17
-                        && time.getDayOfWeek().getValue() <= 5),
+            HOURLY.and(time ->
+                time.getHour() >= 9 && time.getHour() <= 17 && time.getDayOfWeek().getValue() <= 5),
             "UTC",
             NONE);
 

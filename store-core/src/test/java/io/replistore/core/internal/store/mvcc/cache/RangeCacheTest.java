@@ -71,12 +71,11 @@ class RangeCacheTest {
   }
 
   private void putServices(int count) {
-    change(
-        writer -> {
-          for (int i = 0; i < count; i++) {
-            put(writer, "services/%05d".formatted(i), "v" + i);
-          }
-        });
+    change(writer -> {
+      for (int i = 0; i < count; i++) {
+        put(writer, "services/%05d".formatted(i), "v" + i);
+      }
+    });
   }
 
   private static List<KeyValue> read(ReadView view, KeyRange range, long limit) {
@@ -116,12 +115,11 @@ class RangeCacheTest {
     read(SERVICES);
     read(SERVICES);
 
-    change(
-        writer -> {
-          put(writer, "services/00007", "changed");
-          put(writer, "services/00007a", "new");
-          writer.delete(KeyRange.single("services/00008"));
-        });
+    change(writer -> {
+      put(writer, "services/00007", "changed");
+      put(writer, "services/00007a", "new");
+      writer.delete(KeyRange.single("services/00008"));
+    });
 
     assertThat(stepsOf(() -> read(SERVICES))).isZero();
     assertThat(read(SERVICES))
@@ -377,12 +375,11 @@ class RangeCacheTest {
       }
       for (int i = 0; i < 300; i++) {
         String value = "v" + i;
-        change(
-            writer -> {
-              for (int k = 0; k < keys; k++) {
-                put(writer, "services/%05d".formatted(k), value);
-              }
-            });
+        change(writer -> {
+          for (int k = 0; k < keys; k++) {
+            put(writer, "services/%05d".formatted(k), value);
+          }
+        });
       }
       isOver.set(true);
       for (Future<Long> read : reads) {
@@ -399,15 +396,14 @@ class RangeCacheTest {
     while (!isOver.get()) {
       long before = last;
       last =
-          store.read(
-              view -> {
-                List<KeyValue> found = read(view, SERVICES, keys);
-                assertThat(found).hasSize(keys);
-                long mod = found.get(0).modRevision().value();
-                assertThat(found).allMatch(each -> each.modRevision().value() == mod);
-                assertThat(mod).isEqualTo(view.revision()).isGreaterThanOrEqualTo(before);
-                return mod;
-              });
+          store.read(view -> {
+            List<KeyValue> found = read(view, SERVICES, keys);
+            assertThat(found).hasSize(keys);
+            long mod = found.get(0).modRevision().value();
+            assertThat(found).allMatch(each -> each.modRevision().value() == mod);
+            assertThat(mod).isEqualTo(view.revision()).isGreaterThanOrEqualTo(before);
+            return mod;
+          });
     }
     return last;
   }

@@ -114,11 +114,9 @@ class UsageScanTest {
     put(10_000, 0, i -> "/" + i);
     AtomicLong seconds = new AtomicLong();
     Usage usage =
-        store.read(
-            view ->
-                new UsageScan(
-                        view, KeyRange.all(), 0, () -> seconds.incrementAndGet() * 1_000_000_000)
-                    .run());
+        store.read(view ->
+            new UsageScan(view, KeyRange.all(), 0, () -> seconds.incrementAndGet() * 1_000_000_000)
+                .run());
     assertThat(usage.isExact()).isFalse();
     assertThat(seconds).hasValueLessThan(20);
   }

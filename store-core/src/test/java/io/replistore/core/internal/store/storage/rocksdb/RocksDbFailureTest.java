@@ -210,10 +210,9 @@ class RocksDbFailureTest {
   @Test
   void open_compressionMissing_isDistinguishedFromOtherFailures() {
     Path directory = temp.resolve("db");
-    assertThatThrownBy(
-            () ->
-                RocksDatabase.open(
-                    directory, RocksDbOptions.DEFAULT, true, CompressionType.XPRESS_COMPRESSION))
+    assertThatThrownBy(() ->
+            RocksDatabase.open(
+                directory, RocksDbOptions.DEFAULT, true, CompressionType.XPRESS_COMPRESSION))
         .isInstanceOfSatisfying(
             RocksDBException.class,
             e -> assertThat(RocksDbFailures.isCompressionMissing(e)).isTrue());
@@ -274,11 +273,10 @@ class RocksDbFailureTest {
     }
     // A leak would add at least one per cycle; the JVM's own activity adds some noise.
     await()
-        .untilAsserted(
-            () -> {
-              assertThat(threadCount()).isLessThan(threads + 20);
-              assertThat(openFileCount()).isLessThan(descriptors + 20);
-            });
+        .untilAsserted(() -> {
+          assertThat(threadCount()).isLessThan(threads + 20);
+          assertThat(openFileCount()).isLessThan(descriptors + 20);
+        });
   }
 
   private void cycle() {

@@ -19,11 +19,10 @@ class CloseDeadlineTest {
     Simulation simulation = Simulation.current();
     List<String> done = new CopyOnWriteArrayList<>();
     deadline.begin();
-    deadline.runLimited(
-        () -> {
-          simulation.sleep(STEP);
-          done.add("flush");
-        });
+    deadline.runLimited(() -> {
+      simulation.sleep(STEP);
+      done.add("flush");
+    });
     deadline.runInOrder(() -> done.add("free"));
     return done;
   }

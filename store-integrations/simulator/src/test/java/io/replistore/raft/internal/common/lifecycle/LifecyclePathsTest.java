@@ -281,11 +281,10 @@ class LifecyclePathsTest {
   /** Closes the store in its process, which stays up. */
   private void close() {
     var unused =
-        c.call(
-            () -> {
-              c.store().close();
-              return true;
-            });
+        c.call(() -> {
+          c.store().close();
+          return true;
+        });
   }
 
   private void awaitEvent(String event) {

@@ -128,13 +128,12 @@ public final class SettingsReporter {
     roundsSince = 0;
     CompletableFuture<?> unused =
         send()
-            .whenComplete(
-                (isMember, error) -> {
-                  isWaiting = error == null && !isMember;
-                  if (error == null && isMember) {
-                    loop.execute(() -> reported = view);
-                  }
-                });
+            .whenComplete((isMember, error) -> {
+              isWaiting = error == null && !isMember;
+              if (error == null && isMember) {
+                loop.execute(() -> reported = view);
+              }
+            });
   }
 
   /** Whether there is a leader that has not admitted this instance yet. */

@@ -256,10 +256,8 @@ public final class VoterPlanner {
         .limit(now.targetVoters())
         .filter(one -> !one.votes())
         .findFirst()
-        .map(
-            better ->
-                AutopilotAction.of(
-                    new Promote(better.id()), "this improves the spread of the voters"));
+        .map(better ->
+            AutopilotAction.of(new Promote(better.id()), "this improves the spread of the voters"));
   }
 
   /** Learners do not count toward a quorum, so their steps only wait for a free slot. */

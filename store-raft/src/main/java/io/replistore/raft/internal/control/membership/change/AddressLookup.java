@@ -76,14 +76,13 @@ public final class AddressLookup {
 
   private boolean isUsable(String address) {
     Optional<String> problem = AddressForm.problem(address);
-    problem.ifPresent(
-        reason ->
-            log.warn(
-                "a discovered address {} store={} member={} address={}",
-                reason,
-                context.members().cluster(),
-                context.members().self(),
-                address));
+    problem.ifPresent(reason ->
+        log.warn(
+            "a discovered address {} store={} member={} address={}",
+            reason,
+            context.members().cluster(),
+            context.members().self(),
+            address));
     return problem.isEmpty();
   }
 }

@@ -211,9 +211,8 @@ public final class MemberChangeDriver {
   /** Continues with {@code next} if {@code change} succeeds. */
   private static CompletableFuture<Next> after(
       CompletableFuture<Result> change, Supplier<CompletableFuture<Next>> next) {
-    return change.thenCompose(
-        result ->
-            result == Result.DONE ? next.get() : CompletableFuture.completedFuture(Next.RETRY));
+    return change.thenCompose(result ->
+        result == Result.DONE ? next.get() : CompletableFuture.completedFuture(Next.RETRY));
   }
 
   /** Removes the old incarnation first. The leader has checked that no quorum needs its vote. */
@@ -238,11 +237,10 @@ public final class MemberChangeDriver {
 
   private CompletableFuture<Next> addVoter(Incarnation member, Settler settler) {
     CompletableFuture<Result> added = configuration.addVoter(member);
-    return added.thenCompose(
-        result ->
-            result == Result.NOT_CAUGHT_UP
-                ? takeBack(member, settler)
-                : after(added, () -> settler.settle(true)));
+    return added.thenCompose(result ->
+        result == Result.NOT_CAUGHT_UP
+            ? takeBack(member, settler)
+            : after(added, () -> settler.settle(true)));
   }
 
   private CompletableFuture<Next> takeBack(Incarnation member, Settler settler) {

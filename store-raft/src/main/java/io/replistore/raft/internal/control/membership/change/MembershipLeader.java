@@ -126,11 +126,10 @@ public final class MembershipLeader {
         prober.poll(before, prober.timeout()).thenApply(Optional::isEmpty);
     return isAt(add.id(), add.address(), prober.timeout())
         .thenCombine(isSilent, Boolean::logicalAnd)
-        .thenCompose(
-            isGone ->
-                isGone
-                    ? change(new MemberChange.Move(before, MemberAddresses.nowhere(before)))
-                    : CompletableFuture.completedFuture(members.table()));
+        .thenCompose(isGone ->
+            isGone
+                ? change(new MemberChange.Move(before, MemberAddresses.nowhere(before)))
+                : CompletableFuture.completedFuture(members.table()));
   }
 
   private CompletableFuture<Boolean> isAt(MemberId id, String address, Duration limit) {
@@ -148,11 +147,10 @@ public final class MembershipLeader {
     Deadline deadline = clock.deadline(timeout);
     return confirmRejection(request.change(), timeout)
         .thenCompose(confirmed -> begin(request, deadline.left()))
-        .exceptionallyCompose(
-            rejection ->
-                Futures.cause(rejection) instanceof MembershipChangeInProgressException
-                    ? changeLater(request, deadline, rejection)
-                    : CompletableFuture.failedFuture(rejection));
+        .exceptionallyCompose(rejection ->
+            Futures.cause(rejection) instanceof MembershipChangeInProgressException
+                ? changeLater(request, deadline, rejection)
+                : CompletableFuture.failedFuture(rejection));
   }
 
   /**
@@ -187,9 +185,8 @@ public final class MembershipLeader {
         .map(one -> awaitSettled(one, deadline.left()))
         .orElseGet(() -> CompletableFuture.completedFuture(members.table()))
         .handle((table, failure) -> deadline.left())
-        .thenCompose(
-            left ->
-                left.isZero() ? CompletableFuture.failedFuture(rejection) : change(request, left));
+        .thenCompose(left ->
+            left.isZero() ? CompletableFuture.failedFuture(rejection) : change(request, left));
   }
 
   private CompletableFuture<MemberTable> begin(Request request, Duration timeout) {
@@ -209,10 +206,9 @@ public final class MembershipLeader {
     Duration responseTimeout = responseTimeout(timeout);
     return check(table, request.change(), responseTimeout)
         .thenCompose(checked -> complete(table, request.change(), responseTimeout))
-        .thenCompose(
-            change ->
-                proposer.proposeInTerm(
-                    new Command.BeginMemberChange(number, change), view.term(), timeout))
+        .thenCompose(change ->
+            proposer.proposeInTerm(
+                new Command.BeginMemberChange(number, change), view.term(), timeout))
         .thenCompose(outcome -> afterBegin(outcome, request, timeout));
   }
 
@@ -259,12 +255,11 @@ public final class MembershipLeader {
     }
     Member instance = new Member(add.id(), other.get(), false);
     return isAt(add.id(), other.get(), prober.timeout())
-        .thenAccept(
-            isElsewhere -> {
-              if (isElsewhere) {
-                throw new MemberExistsException(instance);
-              }
-            });
+        .thenAccept(isElsewhere -> {
+          if (isElsewhere) {
+            throw new MemberExistsException(instance);
+          }
+        });
   }
 
   /** Checks whether {@code change} can be begun now; fails with the reason if not. */
@@ -313,12 +308,11 @@ public final class MembershipLeader {
     return prober
         .poll(learner, responseTimeout)
         .thenApply(report -> report.map(MemberReport::appliedIndex).orElse(0L))
-        .thenAccept(
-            matched -> {
-              if (!isReady(matched, leaderIndex) || replication.isSendingSnapshot(learner)) {
-                throw new LearnerNotReadyException(learner, matched, leaderIndex);
-              }
-            });
+        .thenAccept(matched -> {
+          if (!isReady(matched, leaderIndex) || replication.isSendingSnapshot(learner)) {
+            throw new LearnerNotReadyException(learner, matched, leaderIndex);
+          }
+        });
   }
 
   /** Whether a learner with {@code applied} entries of the log has most of it. */
@@ -354,14 +348,13 @@ public final class MembershipLeader {
       Set<MemberId> voters, int quorum, Duration responseTimeout) {
     return prober
         .serving(List.copyOf(voters), quorum, responseTimeout)
-        .thenAccept(
-            responding -> {
-              if (responding.size() < quorum) {
-                Set<MemberId> silent = new HashSet<>(voters);
-                silent.removeAll(responding);
-                throw new QuorumAtRiskException(quorum, responding, silent);
-              }
-            });
+        .thenAccept(responding -> {
+          if (responding.size() < quorum) {
+            Set<MemberId> silent = new HashSet<>(voters);
+            silent.removeAll(responding);
+            throw new QuorumAtRiskException(quorum, responding, silent);
+          }
+        });
   }
 
   private CompletableFuture<MemberTable> whenSettled(Request request, Duration timeout) {
@@ -370,12 +363,11 @@ public final class MembershipLeader {
       return settled;
     }
     Deadline deadline = clock.deadline(timeout.dividedBy(2));
-    return settled.thenCompose(
-        table -> {
-          CompletableFuture<Void> known = new CompletableFuture<>();
-          awaitKnowsOfVote(promote.id(), deadline, known);
-          return known.thenApply(done -> table);
-        });
+    return settled.thenCompose(table -> {
+      CompletableFuture<Void> known = new CompletableFuture<>();
+      awaitKnowsOfVote(promote.id(), deadline, known);
+      return known.thenApply(done -> table);
+    });
   }
 
   /** So that a promoted member accepts requests when the caller gets the response. */

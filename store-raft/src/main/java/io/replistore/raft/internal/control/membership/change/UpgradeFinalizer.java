@@ -57,13 +57,12 @@ public record UpgradeFinalizer(
     return prober
         .pollAll(context.members().others(), timeout.dividedBy(2))
         .thenCompose(polled -> propose(timeout.dividedBy(2)))
-        .thenApply(
-            outcome -> {
-              if (!isFinalized()) {
-                throw new IndeterminateException("the new format was not applied: " + outcome);
-              }
-              return PeerCall.Empty.VALUE;
-            });
+        .thenApply(outcome -> {
+          if (!isFinalized()) {
+            throw new IndeterminateException("the new format was not applied: " + outcome);
+          }
+          return PeerCall.Empty.VALUE;
+        });
   }
 
   private CompletableFuture<Outcome> propose(Duration timeout) {

@@ -98,12 +98,11 @@ public final class ConfiguredPeers {
     if (context.leadership().view().isLeading() && members.isOnlyVoter()) {
       growth()
           .missing()
-          .forEach(
-              (id, address) -> {
-                if (known.get(id).presenceAt(address) == Presence.OTHER_CLUSTER) {
-                  stop.accept(splitBrain(id, address));
-                }
-              });
+          .forEach((id, address) -> {
+            if (known.get(id).presenceAt(address) == Presence.OTHER_CLUSTER) {
+              stop.accept(splitBrain(id, address));
+            }
+          });
     }
   }
 

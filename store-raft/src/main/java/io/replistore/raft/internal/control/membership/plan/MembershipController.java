@@ -155,12 +155,11 @@ public final class MembershipController {
     }
     growth
         .missing()
-        .forEach(
-            (id, address) -> {
-              if (config.voters().isEmpty() || peers.get(id).settings().isEmpty()) {
-                prober.search(id, address, found -> loop.wake());
-              }
-            });
+        .forEach((id, address) -> {
+          if (config.voters().isEmpty() || peers.get(id).settings().isEmpty()) {
+            prober.search(id, address, found -> loop.wake());
+          }
+        });
   }
 
   private void onFound(MemberSettings newcomer, Presence found) {
@@ -301,9 +300,8 @@ public final class MembershipController {
     // After an unknown outcome the change continues, or the next leader decides again.
     Optional<String> rejection =
         Optional.ofNullable(error)
-            .filter(
-                cause ->
-                    !(cause instanceof IndeterminateException || cause instanceof NotLeaderSignal))
+            .filter(cause ->
+                !(cause instanceof IndeterminateException || cause instanceof NotLeaderSignal))
             .map(StoreException::describe);
     if (step.rule() == Rule.AUTOPILOT) {
       status = status.ended(error == null, rejection);

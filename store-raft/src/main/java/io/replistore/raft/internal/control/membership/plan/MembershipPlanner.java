@@ -136,15 +136,14 @@ final class MembershipPlanner {
     }
     now.growth()
         .missing()
-        .forEach(
-            (id, address) -> {
-              Peer peer = now.peers().get(id);
-              if (peer.presenceAt(address).isReachable()
-                  && peer.isConfiguredAsPeer()
-                  && peer.state(now.own()).is(PeerState.Kind.WAITING)) {
-                steps.add(new Step(Rule.GROW, new MemberChange.AddLearner(id, address), reason));
-              }
-            });
+        .forEach((id, address) -> {
+          Peer peer = now.peers().get(id);
+          if (peer.presenceAt(address).isReachable()
+              && peer.isConfiguredAsPeer()
+              && peer.state(now.own()).is(PeerState.Kind.WAITING)) {
+            steps.add(new Step(Rule.GROW, new MemberChange.AddLearner(id, address), reason));
+          }
+        });
     return steps;
   }
 }

@@ -110,13 +110,12 @@ public final class RaftTimers implements Timer, Scheduler, AutoCloseable {
   }
 
   private Runnable gated(Runnable task) {
-    return failures.guard(
-        () -> {
-          if (awaitStarted()) {
-            gate.pass();
-            task.run();
-          }
-        });
+    return failures.guard(() -> {
+      if (awaitStarted()) {
+        gate.pass();
+        task.run();
+      }
+    });
   }
 
   /** Returns false if the timers are being closed. */

@@ -14,12 +14,10 @@ record ConnectionAcceptor(TcpPort port, TcpThreads threads) {
   void accept(Channel channel) {
     port.callers()
         .onAccepted(channel)
-        .ifPresent(
-            oldest -> {
-              port.rejected(
-                  oldest, "backlog", "too many connections are waiting for their handshake");
-              Pipelines.close(oldest);
-            });
+        .ifPresent(oldest -> {
+          port.rejected(oldest, "backlog", "too many connections are waiting for their handshake");
+          Pipelines.close(oldest);
+        });
     Pipelines.onClosed(channel, () -> port.callers().onClosed(channel));
     Pipelines.configure(channel);
     closeWhenSilent((MemberChannel) channel);

@@ -50,11 +50,10 @@ final class Dialer {
     CompletableFuture<?> unused =
         Futures.of(() -> resolver.resolve(HostPort.of(to.address()).hostWithoutBrackets()))
             .thenAcceptAsync(found -> prepare(to, found, listener), thread)
-            .exceptionally(
-                error -> {
-                  fail(listener, Futures.cause(error));
-                  return null;
-                });
+            .exceptionally(error -> {
+              fail(listener, Futures.cause(error));
+              return null;
+            });
   }
 
   private void prepare(RemoteMember to, Resolver.Result found, ConnectionListener listener) {

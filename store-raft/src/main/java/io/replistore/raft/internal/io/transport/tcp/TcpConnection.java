@@ -88,19 +88,18 @@ final class TcpConnection implements Connection {
   }
 
   private void write(ByteBuf bytes, int length) {
-    writeInOrder(
-        () ->
-            Pipelines.send(
-                channel,
-                bytes,
-                done -> {
-                  unsent.addAndGet(-length);
-                  hasWritten = true;
-                  if (!done.isSuccess()) {
-                    // Part of the frame may have been sent.
-                    close(Causes.describe(done.cause()));
-                  }
-                }));
+    writeInOrder(() ->
+        Pipelines.send(
+            channel,
+            bytes,
+            done -> {
+              unsent.addAndGet(-length);
+              hasWritten = true;
+              if (!done.isSuccess()) {
+                // Part of the frame may have been sent.
+                close(Causes.describe(done.cause()));
+              }
+            }));
   }
 
   /**
@@ -113,11 +112,10 @@ final class TcpConnection implements Connection {
       return;
     }
     queuedFrames.incrementAndGet();
-    onLoop(
-        () -> {
-          queuedFrames.decrementAndGet();
-          write.run();
-        });
+    onLoop(() -> {
+      queuedFrames.decrementAndGet();
+      write.run();
+    });
   }
 
   private boolean take(int length) {

@@ -130,12 +130,11 @@ final class Deployment {
             own.isRejected,
             Fact.VOTERS_NOT_STARTED,
             own.upFor >= START_WAIT_SECONDS && !all(one -> one.votes && !one.isUp).isEmpty())
-        .forEach(
-            (fact, holds) -> {
-              if (holds) {
-                facts.add(fact);
-              }
-            });
+        .forEach((fact, holds) -> {
+          if (holds) {
+            facts.add(fact);
+          }
+        });
     return MemberState.of(facts);
   }
 

@@ -229,16 +229,15 @@ final class World {
         + learnersMax
         + " learners: "
         + instances.values().stream()
-            .map(
-                one ->
-                    one.id
-                        + "/"
-                        + one.zone
-                        + " "
-                        + one.place
-                        + (one.isUp ? "" : " down")
-                        + (one.isGone ? " for good" : "")
-                        + (one.intent == Intent.MAY_VOTE ? "" : " " + one.intent))
+            .map(one ->
+                one.id
+                    + "/"
+                    + one.zone
+                    + " "
+                    + one.place
+                    + (one.isUp ? "" : " down")
+                    + (one.isGone ? " for good" : "")
+                    + (one.intent == Intent.MAY_VOTE ? "" : " " + one.intent))
             .collect(Collectors.joining(", "));
   }
 }

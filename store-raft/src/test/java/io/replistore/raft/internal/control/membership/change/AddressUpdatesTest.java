@@ -37,11 +37,10 @@ class AddressUpdatesTest {
   private void assertNotified(String address) {
     assertThat(reported)
         .singleElement()
-        .satisfies(
-            call -> {
-              assertThat(call.target()).isEqualTo(B);
-              assertThat(RpcCodec.decodeAddress(call.payload())).isEqualTo(Map.entry(A, address));
-            });
+        .satisfies(call -> {
+          assertThat(call.target()).isEqualTo(B);
+          assertThat(RpcCodec.decodeAddress(call.payload())).isEqualTo(Map.entry(A, address));
+        });
   }
 
   @Test

@@ -58,13 +58,11 @@ class RaftTimersTest {
     CountDownLatch ran = new CountDownLatch(1);
     try (RaftTimers timers = new RaftTimers(PREFIX, new PauseGate(), new NoHeartbeats())) {
       boolean ranBefore =
-          timers.use(
-              () -> {
-                ScheduledFuture<?> unused =
-                    timers.schedule(ran::countDown, 0, TimeUnit.MILLISECONDS);
-                await().until(() -> isTimerWaiting());
-                return ran.getCount() == 0;
-              });
+          timers.use(() -> {
+            ScheduledFuture<?> unused = timers.schedule(ran::countDown, 0, TimeUnit.MILLISECONDS);
+            await().until(() -> isTimerWaiting());
+            return ran.getCount() == 0;
+          });
 
       assertThat(ranBefore).isFalse();
       ran.await();

@@ -163,11 +163,10 @@ class ClientConnectionTest {
     WeakReference<byte[]> request = callWithoutResponse(connection);
 
     await()
-        .until(
-            () -> {
-              System.gc();
-              return request.get() == null;
-            });
+        .until(() -> {
+          System.gc();
+          return request.get() == null;
+        });
     assertThat(connection.hasPending()).isTrue();
   }
 

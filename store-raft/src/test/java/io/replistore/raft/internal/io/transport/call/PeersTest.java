@@ -310,10 +310,9 @@ class PeersTest {
   void call_executorRejects_isRejectedAsNotSent() throws Exception {
     start(
         "b",
-        new Handler(
-            task -> {
-              throw new RejectedExecutionException();
-            }));
+        new Handler(task -> {
+          throw new RejectedExecutionException();
+        }));
 
     assertThat(call("b", PLAIN, "x", LONG).end()).isEqualTo(Reason.NOT_SENT);
     assertThat(call("b", ORDERED, "y", LONG).end()).isEqualTo(Reason.NOT_SENT);
@@ -390,16 +389,15 @@ class PeersTest {
     List<Thread> callers = new ArrayList<>();
     for (int i = 0; i < 3; i++) {
       callers.add(
-          new Thread(
-              () -> {
-                while (number.incrementAndGet() < 6_000) {
-                  try {
-                    taken.add(call("b", number.get() % 3, "x", Duration.ofSeconds(2)));
-                  } catch (CallFailedException e) {
-                    ticker.advance(Duration.ofMillis(20));
-                  }
-                }
-              }));
+          new Thread(() -> {
+            while (number.incrementAndGet() < 6_000) {
+              try {
+                taken.add(call("b", number.get() % 3, "x", Duration.ofSeconds(2)));
+              } catch (CallFailedException e) {
+                ticker.advance(Duration.ofMillis(20));
+              }
+            }
+          }));
     }
     callers.forEach(Thread::start);
     while (number.get() < 5_000) {

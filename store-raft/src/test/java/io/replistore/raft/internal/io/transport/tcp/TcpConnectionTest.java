@@ -27,11 +27,10 @@ class TcpConnectionTest {
       peers
           .ownThread()
           .orElseThrow()
-          .execute(
-              () -> {
-                isSent.join();
-                send(peers, "second");
-              });
+          .execute(() -> {
+            isSent.join();
+            send(peers, "second");
+          });
       send(peers, "first");
       isSent.complete(null);
 

@@ -50,10 +50,9 @@ class TcpThreadsTest {
   @Test
   void execute_taskThrowsError_failsTheMember() {
     try (TcpThreads threads = open()) {
-      threads.execute(
-          () -> {
-            throw new OutOfMemoryError("on purpose");
-          });
+      threads.execute(() -> {
+        throw new OutOfMemoryError("on purpose");
+      });
 
       await().until(() -> failures.first() instanceof OutOfMemoryError);
     }
@@ -74,21 +73,19 @@ class TcpThreadsTest {
     CountDownLatch busy = new CountDownLatch(1);
     threads
         .loop()
-        .execute(
-            () -> {
-              try {
-                busy.await();
-              } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-              }
-            });
+        .execute(() -> {
+          try {
+            busy.await();
+          } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+          }
+        });
     AtomicBoolean isInterrupted = new AtomicBoolean();
     Thread closing =
-        new Thread(
-            () -> {
-              threads.close();
-              isInterrupted.set(Thread.currentThread().isInterrupted());
-            });
+        new Thread(() -> {
+          threads.close();
+          isInterrupted.set(Thread.currentThread().isInterrupted());
+        });
     closing.start();
     await().until(() -> closing.getState() == Thread.State.TIMED_WAITING);
 
