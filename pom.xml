@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.replistore</groupId>
   <artifactId>replistore</artifactId>
-  <version>0.8.0-SNAPSHOT</version>
+  <version>0.9.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Replistore</name>
   <description>etcd's data model inside your JVM: an embeddable, replicated, multi-version key-value store.</description>
@@ -50,7 +50,7 @@
   </modules>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
     <!-- A fixed timestamp in all archives, for reproducible builds. -->
@@ -72,10 +72,8 @@
     <snakeyaml.version>2.7</snakeyaml.version>
     <!-- Compile time only. -->
     <jspecify.version>1.0.1</jspecify.version>
-    <!-- Error Prone 2.42.0 is the last one that runs on JDK 17, and NullAway 0.13 the last line
-         that works with it. -->
-    <errorprone.version>2.42.0</errorprone.version>
-    <nullaway.version>0.13.8</nullaway.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <!-- Every build fails on compiler warnings and broken comments. The profile `outside` adds the
          format check, Error Prone with NullAway, and the Javadoc. -->
     <format.phase>none</format.phase>
@@ -640,7 +638,7 @@
                     <message>Build with ./mvnw.</message>
                   </requireMavenVersion>
                   <requireJavaVersion>
-                    <version>[17,)</version>
+                    <version>[25,)</version>
                   </requireJavaVersion>
                   <dependencyConvergence/>
                   <bannedDependencies>

@@ -7,7 +7,7 @@
   <parent>
     <groupId>io.replistore</groupId>
     <artifactId>replistore</artifactId>
-    <version>0.8.0-SNAPSHOT</version>
+    <version>0.9.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>store-example-kubernetes</artifactId>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.replistore</groupId>
     <artifactId>store-integrations</artifactId>
-    <version>0.8.0-SNAPSHOT</version>
+    <version>0.9.0-SNAPSHOT</version>
   </parent>
   <artifactId>store-jackson</artifactId>
   <name>Replistore :: store-jackson</name>

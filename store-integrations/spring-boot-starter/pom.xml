@@ -8,7 +8,7 @@
   <parent>
     <groupId>io.replistore</groupId>
     <artifactId>store-integrations</artifactId>
-    <version>0.8.0-SNAPSHOT</version>
+    <version>0.9.0-SNAPSHOT</version>
   </parent>
   <artifactId>replistore-spring-boot-starter</artifactId>
   <name>Replistore :: replistore-spring-boot-starter</name>

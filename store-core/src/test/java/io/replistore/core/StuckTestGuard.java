@@ -126,7 +126,7 @@ public final class StuckTestGuard
 
   /** Only the top frames: the rest belong to JUnit. */
   private static String describe(Thread thread, StackTraceElement[] stack) {
-    ThreadInfo info = ManagementFactory.getThreadMXBean().getThreadInfo(thread.getId());
+    ThreadInfo info = ManagementFactory.getThreadMXBean().getThreadInfo(thread.threadId());
     String held =
         info == null ? "" : " for " + info.getLockName() + " of " + info.getLockOwnerName();
     return Stream.of(stack)

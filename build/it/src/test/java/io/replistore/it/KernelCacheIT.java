@@ -43,7 +43,7 @@ class KernelCacheIT {
     edit(KERNEL + "/pom.xml", "${shaded}.jctools<", "${shaded}.movedByThePom<");
     assertThat(content(build())).contains("shaded/movedByThePom/");
 
-    edit("pom.xml", "<maven.compiler.release>17<", "<maven.compiler.release>99<");
+    edit("pom.xml", "<maven.compiler.release>25<", "<maven.compiler.release>99<");
     assertThatThrownBy(this::build).hasMessageContaining("release version 99 not supported");
     assertThatThrownBy(this::build)
         .as("a failed build leaves no kernel")

@@ -59,7 +59,7 @@ class ExitInListenerTest {
     @SuppressWarnings("deprecation") // Its replacement needs JDK 19.
     private static void close(ReplicatedStore store) {
       store.close();
-      long id = Thread.currentThread().getId();
+      long id = Thread.currentThread().threadId();
       System.out.println(ManagementFactory.getThreadMXBean().getThreadInfo(id).getWaitedCount());
     }
   }
