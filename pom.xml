@@ -65,7 +65,7 @@
     <protobuf.version>4.37.1</protobuf.version>
     <!-- Inside store-raft-kernel only, relocated. -->
     <hessian.version>3.5.6</hessian.version>
-    <!-- For store-simulator, and build/compatibility. -->
+    <!-- For store-simulator. -->
     <asm.version>9.11.1</asm.version>
     <!-- For store-server, and the tests of the Kubernetes example. -->
     <picocli.version>4.7.7</picocli.version>
@@ -112,7 +112,6 @@
     <google-java-format.version>2.0.0</google-java-format.version>
     <gpg-plugin.version>3.2.8</gpg-plugin.version>
     <install-plugin.version>3.2.0</install-plugin.version>
-    <japicmp-plugin.version>1.1.0</japicmp-plugin.version>
     <jar-plugin.version>3.5.1</jar-plugin.version>
     <javadoc-plugin.version>3.12.0</javadoc-plugin.version>
     <pitest-plugin.version>1.30.2</pitest-plugin.version>
@@ -138,11 +137,6 @@
     <!-- `exec:exec`, for store-bench, has the same requirement. -->
     <exec.executable>java</exec.executable>
     <exec.mainClass>io.replistore.examples.Demo</exec.mainClass>
-    <!-- A module with a released API keeps each release's API in src/released, and sets api.phase
-         to package. A comparison with the latest release covers the earlier ones, because each
-         release has passed the same check. .ci/record-api sets api.release. -->
-    <api.phase>none</api.phase>
-    <api.release>0.7.0</api.release>
     <!-- A module that bundles libraries sets a phase before its shading, and the group IDs that it
          leaves out; see build/bundling/README.md. -->
     <bundle.phase>none</bundle.phase>
@@ -660,79 +654,6 @@
           </executions>
         </plugin>
 
-        <!-- Source and binary compatibility: code written or compiled against a release must
-             work with this version. -->
-        <plugin>
-          <groupId>com.github.siom79.japicmp</groupId>
-          <artifactId>japicmp-maven-plugin</artifactId>
-          <version>${japicmp-plugin.version}</version>
-          <configuration>
-            <parameter>
-              <!-- The public packages, without their subpackages. .ci/record-api and
-                   DocumentedTypesTest read this list. -->
-              <includeExclusively>true</includeExclusively>
-              <includes>
-                <include>io.replistore.api</include>
-                <include>io.replistore.api.admin</include>
-                <include>io.replistore.api.backup</include>
-                <include>io.replistore.api.cluster</include>
-                <include>io.replistore.api.codec</include>
-                <include>io.replistore.api.config</include>
-                <include>io.replistore.api.coordination</include>
-                <include>io.replistore.api.error</include>
-                <include>io.replistore.api.keyspace</include>
-                <include>io.replistore.api.kv</include>
-                <include>io.replistore.api.lease</include>
-                <include>io.replistore.api.maintenance</include>
-                <include>io.replistore.api.registry</include>
-                <include>io.replistore.api.stm</include>
-                <include>io.replistore.api.topic</include>
-                <include>io.replistore.api.view</include>
-                <include>io.replistore.api.watch</include>
-                <include>io.replistore.core</include>
-                <include>io.replistore.core.testing</include>
-                <include>io.replistore.core.time.ManualTicker</include>
-                <include>io.replistore.core.time.Ticker</include>
-                <include>io.replistore.raft</include>
-                <include>io.replistore.raft.testing</include>
-                <include>io.replistore.gateway</include>
-                <include>io.replistore.client</include>
-                <include>io.replistore.cli.Replistore</include>
-                <include>io.replistore.server.Main</include>
-                <include>io.replistore.jackson</include>
-                <include>io.replistore.junit5</include>
-                <include>io.replistore.simulator</include>
-                <include>io.replistore.micrometer</include>
-                <include>io.replistore.shedlock</include>
-                <include>io.replistore.spring</include>
-                <include>io.replistore.spring.integration</include>
-              </includes>
-              <accessModifier>protected</accessModifier>
-              <onlyModified>true</onlyModified>
-              <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
-              <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
-              <skipHtmlReport>true</skipHtmlReport>
-              <skipXmlReport>true</skipXmlReport>
-            </parameter>
-          </configuration>
-          <executions>
-            <execution>
-              <id>check-api</id>
-              <phase>${api.phase}</phase>
-              <goals>
-                <goal>cmp</goal>
-              </goals>
-              <configuration>
-                <oldVersion>
-                  <file>
-                    <path>${project.basedir}/src/released/${project.artifactId}-${api.release}-api.jar</path>
-                  </file>
-                </oldVersion>
-              </configuration>
-            </execution>
-          </executions>
-        </plugin>
-
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
@@ -830,47 +751,6 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <groupId>com.github.siom79.japicmp</groupId>
-        <artifactId>japicmp-maven-plugin</artifactId>
-      </plugin>
-      <!-- The libraries of the programs in build/compatibility. Only .ci/compatibility runs this. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <inherited>false</inherited>
-        <executions>
-          <execution>
-            <id>compatibility-tools</id>
-            <configuration>
-              <outputDirectory>${project.build.directory}/compatibility/tools</outputDirectory>
-              <stripVersion>true</stripVersion>
-              <overWriteReleases>true</overWriteReleases>
-              <artifactItems>
-                <artifactItem>
-                  <groupId>org.junit.platform</groupId>
-                  <artifactId>junit-platform-launcher</artifactId>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.ow2.asm</groupId>
-                  <artifactId>asm</artifactId>
-                  <version>${asm.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.ow2.asm</groupId>
-                  <artifactId>asm-commons</artifactId>
-                  <version>${asm.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.ow2.asm</groupId>
-                  <artifactId>asm-tree</artifactId>
-                  <version>${asm.version}</version>
-                </artifactItem>
-              </artifactItems>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
       <!-- The published poms have no parent, so this one is not published. -->
       <plugin>

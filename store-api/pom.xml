@@ -11,10 +11,6 @@
   <name>Replistore :: store-api</name>
   <description>The interfaces and values of Replistore; depends on nothing.</description>
 
-  <properties>
-    <api.phase>package</api.phase>
-  </properties>
-
   <dependencies>
     <!-- Nullness annotations, for the compiler only: provided keeps them out of a consumer's tree. -->
     <dependency>

@@ -11,10 +11,6 @@
   <name>Replistore :: store-core</name>
   <description>The engine of Replistore: multi-version store, watches and leases, without consensus.</description>
 
-  <properties>
-    <api.phase>package</api.phase>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.replistore</groupId>

@@ -12,7 +12,6 @@
   <description>Replistore on a group of nodes: the engine replicated by Raft.</description>
 
   <properties>
-    <api.phase>package</api.phase>
     <test.forks>3</test.forks>
   </properties>
 

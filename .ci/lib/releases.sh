@@ -1,10 +1,10 @@
 # shellcheck shell=bash disable=SC2034,SC2154 # .ci/run sets and reads the variables of the run
 # The earlier releases: their jars for RollingUpgradeTest, and their own tests.
 
-mapfile -t releases < <(awk '/^[0-9]/ { print $1 }' build/compatibility/releases.txt)
+mapfile -t releases < <(awk '/^[0-9]/ { print $1 }' build/releases.txt)
 latest_release=${releases[-1]}
 
-commit_of() { awk -v version="$1" '$1 == version { print $2 }' build/compatibility/releases.txt; }
+commit_of() { awk -v version="$1" '$1 == version { print $2 }' build/releases.txt; }
 
 # is_in_clone VERSION WHAT: otherwise reports that as not tried.
 is_in_clone() {

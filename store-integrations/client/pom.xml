@@ -11,10 +11,6 @@
   <name>Replistore :: store-client</name>
   <description>The API of a store without its data: a client of a gateway, store-server or etcd.</description>
 
-  <properties>
-    <api.phase>package</api.phase>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.replistore</groupId>

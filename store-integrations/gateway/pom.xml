@@ -12,7 +12,6 @@
   <description>Lets clients of etcd v3 use a store, over gRPC and JSON.</description>
 
   <properties>
-    <api.phase>package</api.phase>
     <password4j.version>1.8.4</password4j.version>
   </properties>
 

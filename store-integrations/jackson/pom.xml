@@ -11,7 +11,6 @@
   <description>The answers of a store as JSON, and values kept as JSON, with Jackson 2 and 3.</description>
 
   <properties>
-    <api.phase>package</api.phase>
     <module.name>io.replistore.jackson</module.name>
   </properties>
 

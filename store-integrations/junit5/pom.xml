@@ -11,7 +11,6 @@
   <description>Stores and clusters as parameters of JUnit tests.</description>
 
   <properties>
-    <api.phase>package</api.phase>
     <module.name>io.replistore.junit5</module.name>
   </properties>
 

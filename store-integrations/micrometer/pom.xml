@@ -11,7 +11,6 @@
   <description>The metrics of a store in Micrometer, a Grafana dashboard and alert rules for them, and traces.</description>
 
   <properties>
-    <api.phase>package</api.phase>
     <module.name>io.replistore.micrometer</module.name>
   </properties>
 

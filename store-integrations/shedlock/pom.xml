@@ -11,7 +11,6 @@
   <description>Locks of ShedLock in the store.</description>
 
   <properties>
-    <api.phase>package</api.phase>
     <module.name>io.replistore.shedlock</module.name>
   </properties>
 

@@ -11,7 +11,6 @@
   <description>Deterministic simulation of a cluster and its application, for JUnit tests.</description>
 
   <properties>
-    <api.phase>package</api.phase>
     <module.name>io.replistore.simulator</module.name>
   </properties>
 

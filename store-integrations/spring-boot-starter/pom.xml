@@ -15,7 +15,6 @@
   <description>A member or a client of a replicated store in each instance of a Spring Boot application.</description>
 
   <properties>
-    <api.phase>package</api.phase>
     <module.name>io.replistore.spring</module.name>
     <!-- Actuator endpoints bind their parameters by name. -->
     <maven.compiler.parameters>true</maven.compiler.parameters>

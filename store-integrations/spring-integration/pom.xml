@@ -11,7 +11,6 @@
   <description>Locks and leader events for Spring Integration.</description>
 
   <properties>
-    <api.phase>package</api.phase>
     <module.name>io.replistore.spring.integration</module.name>
   </properties>
 

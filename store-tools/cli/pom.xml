@@ -17,7 +17,6 @@
   <description>The replistore CLI: verifies, inspects and restores backups, and recovers clusters.</description>
 
   <properties>
-    <api.phase>package</api.phase>
     <main.class>io.replistore.cli.Replistore</main.class>
     <program>${project.build.directory}/replistore</program>
     <bundle.phase>prepare-package</bundle.phase>

@@ -17,7 +17,6 @@
   <properties>
     <!-- Where npm has installed one of the clients. -->
     <test.node.modules/>
-    <api.phase>package</api.phase>
     <main.class>io.replistore.server.Main</main.class>
     <program>${project.build.directory}/store-server</program>
     <bundle.phase>prepare-package</bundle.phase>

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /** The released versions. Tests take them from here, so a release without its records fails. */
 public final class Releases {
-  private static final String LIST = "build/compatibility/releases.txt";
+  private static final String LIST = "build/releases.txt";
 
   private Releases() {}
 

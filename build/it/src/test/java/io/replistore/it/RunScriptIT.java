@@ -35,7 +35,7 @@ class RunScriptIT {
     repository.stub("mvnw", MAVEN);
     repository.write(
         ".ci/lib/programs.sh", "programs=; install_programs() { :; }; newer_etcd_path() { :; }");
-    repository.write("build/compatibility/releases.txt", "0.1.0 abcdef0\n");
+    repository.write("build/releases.txt", "0.1.0 abcdef0\n");
     repository.write("build/compatibility/0.1.0.txt", "");
     for (String module : new String[] {"core", "tools/cli"}) {
       repository.write(module + "/pom.xml", "");
@@ -83,7 +83,7 @@ class RunScriptIT {
     repository.shell(
         """
         commit=$(git rev-parse HEAD)
-        echo 0.1.0 $commit >build/compatibility/releases.txt
+        echo 0.1.0 $commit >build/releases.txt
         mkdir -p target/ci/releases/$commit
         """);
 

@@ -29,15 +29,14 @@ class DocumentedTypesTest {
 
   private static final Pattern DECLARATION =
       Pattern.compile("(?m)^ *((?:[a-z-]+ )*)@?(class|interface|enum|record) ([A-Z]\\w*)");
-  private static final Pattern API_INCLUDE = Pattern.compile("<include>(io\\.replistore[\\w.]+)<");
+  private static final Pattern API_ENTRY = Pattern.compile("(?m)^store-\\S+ (\\S+)$");
 
   private static final Set<String> KNOWN = new HashSet<>();
 
   @BeforeAll
   static void readNames() throws IOException {
-    // The packages and classes that japicmp checks are the public API.
     List<String> api =
-        captures(API_INCLUDE, Files.readString(ROOT.resolve("pom.xml")))
+        captures(API_ENTRY, Files.readString(ROOT.resolve("build/public-api.txt")))
             .map(name -> name.replace('.', '/'))
             .toList();
     for (Path file : Repository.sources("main")) {
