@@ -53,7 +53,6 @@ public interface AsyncStore {
    *
    * @return empty until this member knows that all members run release 0.3.0 or later
    * @throws io.replistore.api.error.LimitExceededException if the condition is larger than 64 KiB
-   * @since 0.3.0
    */
   default Optional<AsyncStore> when(WriteCondition condition) {
     return Optional.empty();

@@ -148,7 +148,6 @@ public final class KeyRange {
    * For the last key of a page in ascending key order, that is the range of the next page.
    *
    * @param key the exclusive bound, which need not lie in this range
-   * @since 0.8.0
    */
   public KeyRange after(Bytes key) {
     return orNone(key.compareTo(start) < 0 ? start : successor(key), end);
@@ -159,7 +158,6 @@ public final class KeyRange {
    * For the last key of a page in descending key order, that is the range of the next page.
    *
    * @param key the exclusive bound, which need not lie in this range
-   * @since 0.8.0
    */
   public KeyRange before(Bytes key) {
     Objects.requireNonNull(key, "key");

@@ -109,8 +109,6 @@ public interface ReplicatedStore extends AutoCloseable {
    * as the apply thread, so submitting must not block. If the executor runs a task on the
    * submitting thread, the dependent actions of the future must be short and must never wait,
    * especially not for this store.
-   *
-   * @since 0.2.0
    */
   default AsyncStore async(Executor executor) {
     Objects.requireNonNull(executor, "executor");
@@ -132,11 +130,7 @@ public interface ReplicatedStore extends AutoCloseable {
    */
   StoreMetrics metrics();
 
-  /**
-   * Returns request latencies and other monitoring data of this member; never blocks.
-   *
-   * @since 0.2.0
-   */
+  /** Returns request latencies and other monitoring data of this member; never blocks. */
   default Monitoring monitoring() {
     return new Monitoring() {};
   }

@@ -108,11 +108,7 @@ public final class StoreLimits {
     return txnOpsMax;
   }
 
-  /**
-   * Returns the maximum response size, in bytes.
-   *
-   * @since 0.4.0
-   */
+  /** Returns the maximum response size, in bytes. */
   public long responseBytesMax() {
     return responseBytesMax;
   }
@@ -177,11 +173,7 @@ public final class StoreLimits {
     return watcherBacklogEventsMax;
   }
 
-  /**
-   * Returns all limits as text, for logs.
-   *
-   * @since 0.2.0
-   */
+  /** Returns all limits as text, for logs. */
   @Override
   public String toString() {
     return "StoreLimits["
@@ -271,8 +263,6 @@ public final class StoreLimits {
      * also limits a single response; the response to a write is limited to 1/16. A read that does
      * not fit in the remaining budget is rejected with {@link OverloadedException}. While a
      * response is sent from one member to another, it briefly takes a few times as much memory.
-     *
-     * @since 0.4.0
      */
     public Builder responseBytesMax(long bytes) {
       responseBytesMax = bytes;

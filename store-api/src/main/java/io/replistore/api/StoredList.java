@@ -18,8 +18,6 @@ import java.util.function.Function;
  *   archive(event.previousKeyValue());
  * }
  * }</pre>
- *
- * @since 0.2.0
  */
 public abstract class StoredList<E> extends AbstractList<E> implements RandomAccess {
   /** For subclasses provided by the store. */

@@ -12,7 +12,6 @@ import java.util.List;
  * @param leases the leases that must have no key in {@code excluded}; a lease that does not exist
  *     has none
  * @param excluded the ranges in which {@code leases} must have no key
- * @since 0.3.0
  */
 public record WriteCondition(
     List<Compare> compares, List<LeaseId> leases, List<KeyRange> excluded) {

@@ -42,8 +42,6 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The methods throw {@link InvalidBackupException} if they detect that the backup is damaged,
  * and {@link StorageException} if it cannot be read. Thread-safe.
- *
- * @since 0.2.0
  */
 public final class Backup {
   private final BackupSource source;

@@ -39,8 +39,6 @@ import java.util.function.Predicate;
  *
  * <p>If a required file is missing, {@code assemble} throws {@code InvalidBackupException} with the
  * last revision before the gap.
- *
- * @since 0.2.0
  */
 public final class BackupArchive {
   private final BackupTarget target;
@@ -64,7 +62,6 @@ public final class BackupArchive {
    *
    * @throws StorageException if the target cannot be read
    * @throws InvalidBackupException if there are files, but all are damaged
-   * @since 0.3.0
    */
   public List<ArchivedCluster> clusters() {
     return read().clusters().stream().map(ArchiveFiles::summary).toList();
@@ -72,8 +69,6 @@ public final class BackupArchive {
 
   /**
    * An archive that assembles only from the cluster with this {@linkplain ArchivedCluster#id ID}.
-   *
-   * @since 0.3.0
    */
   public BackupArchive clusterId(String id) {
     return new BackupArchive(target, cluster, Optional.of(id));

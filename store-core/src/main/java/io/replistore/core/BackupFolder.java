@@ -19,8 +19,6 @@ import java.util.stream.Stream;
  * <pre>{@code
  * store.maintenance().scheduleBackups(new BackupFolder(Path.of("/backup")), o -> o);
  * }</pre>
- *
- * @since 0.2.0
  */
 public final class BackupFolder implements BackupTarget {
   private final Path directory;
@@ -30,11 +28,7 @@ public final class BackupFolder implements BackupTarget {
     this.directory = directory;
   }
 
-  /**
-   * The directory that holds the backups.
-   *
-   * @since 0.3.0
-   */
+  /** The directory that holds the backups. */
   public Path directory() {
     return directory;
   }

@@ -33,11 +33,7 @@ public record InMemoryOptions(
     OptionalLong memoryBytes,
     Duration sessionTtl,
     Duration sessionSafetyMargin) {
-  /**
-   * Checks that no component is null.
-   *
-   * @since 0.5.0
-   */
+  /** Checks that no component is null. */
   public InMemoryOptions {
     Objects.requireNonNull(ticker, "ticker");
     Objects.requireNonNull(limits, "limits");
@@ -47,11 +43,7 @@ public record InMemoryOptions(
     Objects.requireNonNull(sessionSafetyMargin, "sessionSafetyMargin");
   }
 
-  /**
-   * Creates options without a safety margin.
-   *
-   * @since 0.4.0
-   */
+  /** Creates options without a safety margin. */
   public InMemoryOptions(
       Optional<Ticker> ticker,
       StoreLimits limits,
@@ -61,11 +53,7 @@ public record InMemoryOptions(
     this(ticker, limits, autoCompaction, memoryBytes, sessionTtl, Duration.ZERO);
   }
 
-  /**
-   * Creates options with the default session TTL.
-   *
-   * @since 0.3.0
-   */
+  /** Creates options with the default session TTL. */
   public InMemoryOptions(
       Optional<Ticker> ticker,
       StoreLimits limits,
@@ -118,8 +106,6 @@ public record InMemoryOptions(
   /**
    * Sets the budget from which the limits for caches, responses and watch events derive. The data
    * itself is not counted. At least 48 MiB; by default, and at most, 3/4 of the heap.
-   *
-   * @since 0.3.0
    */
   public InMemoryOptions memoryBytes(long bytes) {
     return new InMemoryOptions(
@@ -129,8 +115,6 @@ public record InMemoryOptions(
   /**
    * Sets the TTL of the default session, and of sessions and registrations that set none. It must
    * be within the limits for a lease TTL; the default is 15 s.
-   *
-   * @since 0.4.0
    */
   public InMemoryOptions sessionTtl(Duration ttl) {
     return new InMemoryOptions(
@@ -141,8 +125,6 @@ public record InMemoryOptions(
    * Sets the {@linkplain SessionOptions#safetyMargin(Duration) safety margin} of the default
    * session, and of sessions that set none: how long before its lease can expire a holder gives up.
    * At most half of the session TTL; the default is zero.
-   *
-   * @since 0.5.0
    */
   public InMemoryOptions sessionSafetyMargin(Duration margin) {
     return new InMemoryOptions(ticker, limits, autoCompaction, memoryBytes, sessionTtl, margin);

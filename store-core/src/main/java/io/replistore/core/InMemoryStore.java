@@ -41,7 +41,6 @@ public final class InMemoryStore {
    *
    * @throws io.replistore.api.error.LimitExceededException if the limits are too small for it
    * @throws io.replistore.api.error.InvalidBackupException if the backup is damaged
-   * @since 0.2.0
    */
   public static ReplicatedStore restore(Backup backup) {
     return restore(backup, restored -> restored, o -> o);
@@ -56,7 +55,6 @@ public final class InMemoryStore {
    *     history of the backup
    * @throws io.replistore.api.error.FutureRevisionException if the requested revision is newer than
    *     the backup
-   * @since 0.2.0
    */
   public static ReplicatedStore restore(
       Backup backup,

@@ -19,8 +19,6 @@ import java.util.List;
  * <pre>{@code
  * RaftStoreConfig.builder().discover(Discovery.dns("orders-store.prod.svc", 7400))
  * }</pre>
- *
- * @since 0.2.0
  */
 @FunctionalInterface
 public interface Discovery {

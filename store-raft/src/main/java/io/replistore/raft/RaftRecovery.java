@@ -33,8 +33,6 @@ import java.util.function.UnaryOperator;
  * count as compacted. So no revision and no fencing token is issued twice, and a client that
  * resumes a watch has to read its range again. Members of the old cluster that still have its data
  * are rejected.
- *
- * @since 0.2.0
  */
 public final class RaftRecovery {
   private RaftRecovery() {}
@@ -99,7 +97,6 @@ public final class RaftRecovery {
    * DirectorySummary#findings}.
    *
    * @throws InvalidConfigException if there is no data
-   * @since 0.4.0
    */
   public static DirectorySummary summarize(Path directory) {
     return ForceNewCluster.summarize(RaftMember::replay, directory);
@@ -142,7 +139,6 @@ public final class RaftRecovery {
    *     responds, or a new cluster has already been bootstrapped
    * @throws InvalidConfigException if the directory in {@code config} has data, or {@code survivor}
    *     has none
-   * @since 0.4.0
    */
   public static DirectorySummary forceNewCluster(RaftStoreConfig config, Path survivor) {
     return forceNewCluster(config, survivor, Set.of());
@@ -164,7 +160,6 @@ public final class RaftRecovery {
    *
    * @param assumedLost the members that count as lost if they do not respond. If they are only
    *     partitioned, two clusters accept writes
-   * @since 0.4.0
    */
   public static DirectorySummary forceNewCluster(
       RaftStoreConfig config, Path survivor, Set<MemberId> assumedLost) {
@@ -175,7 +170,6 @@ public final class RaftRecovery {
   /**
    * The former name.
    *
-   * @since 0.3.0
    * @deprecated use {@link #forceNewCluster(RaftStoreConfig, Path, Set)}
    */
   @Deprecated(since = "0.4.0")

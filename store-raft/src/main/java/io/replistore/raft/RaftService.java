@@ -29,8 +29,6 @@ import org.slf4j.LoggerFactory;
  *   service.store().kv().put("/config/rate", "100");
  * }
  * }</pre>
- *
- * @since 0.7.0
  */
 public final class RaftService implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(RaftService.class);
@@ -78,7 +76,6 @@ public final class RaftService implements AutoCloseable {
    *
    * @param customizer is called after the properties have been applied, so its options win. For
    *     example, its limits replace {@code replistore.quota}
-   * @since 0.8.0
    */
   public static RaftService open(
       Path file, Consumer<RaftStoreConfig.Builder> customizer, Map<?, ?>... overrides) {

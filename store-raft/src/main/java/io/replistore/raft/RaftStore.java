@@ -88,7 +88,6 @@ public final class RaftStore {
    * @throws UnsupportedFormatException if a newer release has written the data directory
    * @throws AddressInUseException if the address of this member is in use
    * @throws CorruptionException if the data directory is damaged
-   * @since 0.2.0
    */
   public static Optional<String> findClusterName(RaftStoreConfig config) {
     return ClusterName.find(config);

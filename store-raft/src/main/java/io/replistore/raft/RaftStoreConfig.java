@@ -171,11 +171,7 @@ public final class RaftStoreConfig {
     return dataDirectory;
   }
 
-  /**
-   * The source of current member addresses; empty if there is none.
-   *
-   * @since 0.2.0
-   */
+  /** The source of current member addresses; empty if there is none. */
   public Optional<Discovery> discovery() {
     return discovery;
   }
@@ -194,20 +190,12 @@ public final class RaftStoreConfig {
     return mayLeaveLoopback;
   }
 
-  /**
-   * The port to listen on.
-   *
-   * @since 0.2.0
-   */
+  /** The port to listen on. */
   public int bindPort() {
     return bindPort;
   }
 
-  /**
-   * The further addresses to listen on, each as {@code host:port}.
-   *
-   * @since 0.3.0
-   */
+  /** The further addresses to listen on, each as {@code host:port}. */
   public List<String> alsoBind() {
     return alsoBind;
   }
@@ -227,29 +215,17 @@ public final class RaftStoreConfig {
     return requestTimeout;
   }
 
-  /**
-   * The TTL of the default session.
-   *
-   * @since 0.4.0
-   */
+  /** The TTL of the default session. */
   public Duration sessionTtl() {
     return sessionTtl;
   }
 
-  /**
-   * The safety margin of the default session.
-   *
-   * @since 0.5.0
-   */
+  /** The safety margin of the default session. */
   public Duration sessionSafetyMargin() {
     return sessionSafetyMargin;
   }
 
-  /**
-   * Whether this member revokes the sessions of a crashed process that had its data directory.
-   *
-   * @since 0.8.0
-   */
+  /** Whether this member revokes the sessions of a crashed process that had its data directory. */
   public boolean revokesPredecessorSessions() {
     return revokesPredecessorSessions;
   }
@@ -272,11 +248,7 @@ public final class RaftStoreConfig {
     return snapshotLogBytes;
   }
 
-  /**
-   * Whether puts must leave the disk space that deleting all keys takes, however long they are.
-   *
-   * @since 0.7.0
-   */
+  /** Whether puts must leave the disk space that deleting all keys takes, however long they are. */
   public boolean reservesForLongKeys() {
     return reservesForLongKeys;
   }
@@ -286,11 +258,7 @@ public final class RaftStoreConfig {
     return snapshotBytesPerSecond;
   }
 
-  /**
-   * The memory budget, on the heap and native, in bytes.
-   *
-   * @since 0.3.0
-   */
+  /** The memory budget, on the heap and native, in bytes. */
   public long memoryBytes() {
     return memoryBytes;
   }
@@ -310,20 +278,12 @@ public final class RaftStoreConfig {
     return autoCompaction;
   }
 
-  /**
-   * How often the members compare hashes of their data; zero if they never do.
-   *
-   * @since 0.3.0
-   */
+  /** How often the members compare hashes of their data; zero if they never do. */
   public Duration corruptionCheckInterval() {
     return corruptionCheckInterval;
   }
 
-  /**
-   * The length of the rollback window after an upgrade.
-   *
-   * @since 0.5.0
-   */
+  /** The length of the rollback window after an upgrade. */
   public Duration finalizeUpgradeAfter() {
     return finalizeUpgradeAfter;
   }
@@ -335,38 +295,22 @@ public final class RaftStoreConfig {
     return leaderLeaseReads;
   }
 
-  /**
-   * Whether this member replaces damaged data with a copy from the other members.
-   *
-   * @since 0.3.0
-   */
+  /** Whether this member replaces damaged data with a copy from the other members. */
   public boolean selfRepair() {
     return selfRepair;
   }
 
-  /**
-   * The number of voters that the autopilot maintains; empty if membership is managed manually.
-   *
-   * @since 0.2.0
-   */
+  /** The number of voters that the autopilot maintains; empty if membership is managed manually. */
   public OptionalInt voters() {
     return voters;
   }
 
-  /**
-   * How long {@link RaftStore#open} waits for this member to catch up with a running cluster.
-   *
-   * @since 0.8.0
-   */
+  /** How long {@link RaftStore#open} waits for this member to catch up with a running cluster. */
   public Duration catchUpTimeout() {
     return catchUpTimeout;
   }
 
-  /**
-   * The grace period: how long a member may be unreachable before the autopilot replaces it.
-   *
-   * @since 0.4.0
-   */
+  /** The grace period: how long a member may be unreachable before the autopilot replaces it. */
   public Duration autopilotGracePeriod() {
     return autopilotGracePeriod;
   }
@@ -374,7 +318,6 @@ public final class RaftStoreConfig {
   /**
    * The former name.
    *
-   * @since 0.2.0
    * @deprecated use {@link #autopilotGracePeriod}
    */
   @Deprecated(since = "0.4.0")
@@ -382,47 +325,27 @@ public final class RaftStoreConfig {
     return autopilotGracePeriod;
   }
 
-  /**
-   * The failure domain of this member; empty if it is not set.
-   *
-   * @since 0.2.0
-   */
+  /** The failure domain of this member; empty if it is not set. */
   public String zone() {
     return zone;
   }
 
-  /**
-   * Whether the autopilot never promotes this member to a voter.
-   *
-   * @since 0.2.0
-   */
+  /** Whether the autopilot never promotes this member to a voter. */
   public boolean neverVotes() {
     return neverVotes;
   }
 
-  /**
-   * The maximum number of learners that the autopilot adds.
-   *
-   * @since 0.2.0
-   */
+  /** The maximum number of learners that the autopilot adds. */
   public int learnersMax() {
     return learnersMax;
   }
 
-  /**
-   * The member, cluster ID and log index from which a new cluster is forced, if any.
-   *
-   * @since 0.3.0
-   */
+  /** The member, cluster ID and log index from which a new cluster is forced, if any. */
   public Optional<String> forceNewCluster() {
     return forceNewCluster;
   }
 
-  /**
-   * Whether this member never bootstraps a cluster, except from a restored backup.
-   *
-   * @since 0.4.0
-   */
+  /** Whether this member never bootstraps a cluster, except from a restored backup. */
   public boolean neverBootstraps() {
     return neverBootstraps;
   }
@@ -430,7 +353,6 @@ public final class RaftStoreConfig {
   /**
    * The former name.
    *
-   * @since 0.2.0
    * @deprecated use {@link #neverBootstraps}
    */
   @Deprecated(since = "0.4.0")
@@ -438,20 +360,12 @@ public final class RaftStoreConfig {
     return neverBootstraps;
   }
 
-  /**
-   * The backups from which a new cluster starts; empty if it starts without data.
-   *
-   * @since 0.3.0
-   */
+  /** The backups from which a new cluster starts; empty if it starts without data. */
   public Optional<BackupTarget> restoreFrom() {
     return restoreFrom;
   }
 
-  /**
-   * All options, for logs; they contain no secrets.
-   *
-   * @since 0.2.0
-   */
+  /** All options, for logs; they contain no secrets. */
   @Override
   public String toString() {
     return "RaftStoreConfig["
@@ -573,7 +487,6 @@ public final class RaftStoreConfig {
      *     property wins, and {@code join} also replaces the {@code peers} of an earlier source
      * @throws InvalidConfigException if a property is unknown or malformed. An unknown environment
      *     variable is only logged, unless it looks like a typo
-     * @since 0.6.0
      */
     public Builder settings(Map<?, ?>... sources) {
       return apply(SettingsReader.read(StoreKind.RAFT, null, sources));
@@ -590,7 +503,6 @@ public final class RaftStoreConfig {
      * bootstrapping a cluster of one.
      *
      * @throws InvalidConfigException also if the file cannot be read
-     * @since 0.6.0
      */
     public Builder settings(Path file, Map<?, ?>... overrides) {
       return apply(
@@ -636,8 +548,6 @@ public final class RaftStoreConfig {
     /**
      * Sets only the name of this member. Its address is then its entry in {@link #peers}, or with
      * {@link #discover} that of the machine.
-     *
-     * @since 0.2.0
      */
     public Builder self(String name) {
       selfName = Objects.requireNonNull(name, "name");
@@ -647,8 +557,6 @@ public final class RaftStoreConfig {
     /**
      * Sets only the address of this member, for {@link #discover}: its name then defaults to the
      * host name.
-     *
-     * @since 0.2.0
      */
     public Builder selfAddress(String address) {
       selfAddress = Objects.requireNonNull(address, "address");
@@ -692,8 +600,6 @@ public final class RaftStoreConfig {
      * Queries {@code discovery} for addresses when members are unreachable at their last known
      * ones. Without {@link #peers}, this member joins an existing cluster, as with {@link #join},
      * and waits to be added. Default: no discovery.
-     *
-     * @since 0.2.0
      */
     public Builder discover(Discovery discovery) {
       this.discovery = Optional.of(discovery);
@@ -711,8 +617,6 @@ public final class RaftStoreConfig {
      * orders-1} and {@code orders-2} bootstrap the cluster. If the host in the address of this
      * member also begins with its name, the addresses of the other members are derived from it, and
      * no discovery is needed.
-     *
-     * @since 0.4.0
      */
     public Builder initialMembers(String... names) {
       initialMembers = List.of(names);
@@ -722,7 +626,6 @@ public final class RaftStoreConfig {
     /**
      * The former name.
      *
-     * @since 0.2.0
      * @deprecated use {@link #initialMembers}
      */
     @Deprecated(since = "0.4.0")
@@ -735,8 +638,6 @@ public final class RaftStoreConfig {
      * on all members: then not even the loss of all disks at once creates a new cluster under the
      * old name, unless you restore a backup. Default: the member bootstraps a cluster with the
      * other initial members if all of them are new.
-     *
-     * @since 0.4.0
      */
     public Builder neverBootstraps() {
       neverBootstraps = true;
@@ -746,7 +647,6 @@ public final class RaftStoreConfig {
     /**
      * The former name.
      *
-     * @since 0.2.0
      * @deprecated use {@link #neverBootstraps}
      */
     @Deprecated(since = "0.4.0")
@@ -763,7 +663,6 @@ public final class RaftStoreConfig {
      *
      * @param point {@code member:clusterId:lastIndex}, as the surviving member reports it in its
      *     log and in {@code NoLeaderException}
-     * @since 0.3.0
      */
     public Builder forceNewCluster(String point) {
       forceNewCluster =
@@ -799,8 +698,6 @@ public final class RaftStoreConfig {
      *       more than before. To make it a learner again, call {@code forget} for it on another
      *       member, restart it with {@link #join}, and call {@code addLearner}.
      * </ol>
-     *
-     * @since 0.3.0
      */
     public Builder restoreFrom(BackupTarget target) {
       restoreFrom = Optional.of(target);
@@ -845,8 +742,6 @@ public final class RaftStoreConfig {
     /**
      * The port to listen on, if it differs from the advertised one, as with {@code docker run -p
      * 17400:7400}. Default: the port in the address of this member.
-     *
-     * @since 0.2.0
      */
     public Builder bindPort(int port) {
       bindPort = Optional.of(port);
@@ -858,7 +753,6 @@ public final class RaftStoreConfig {
      * each address. Default: none.
      *
      * @param port from 1 to 65,535
-     * @since 0.3.0
      */
     public Builder alsoBind(String host, int port) {
       ConfigChecks.requirePort("bindPort", port);
@@ -911,8 +805,6 @@ public final class RaftStoreConfig {
      * The TTL of this member's default session, and of sessions and registrations that set none.
      * Within the {@link #limits} for a lease TTL; default 15 s. A longer pause or failover loses
      * the session.
-     *
-     * @since 0.4.0
      */
     public Builder sessionTtl(Duration ttl) {
       sessionTtl = Objects.requireNonNull(ttl, "ttl");
@@ -923,8 +815,6 @@ public final class RaftStoreConfig {
      * Sets the {@linkplain SessionOptions#safetyMargin(Duration) safety margin} of the default
      * session, and of sessions that set none: how long before its lease can expire a holder gives
      * up. At most half of the session TTL; the default is zero.
-     *
-     * @since 0.5.0
      */
     public Builder sessionSafetyMargin(Duration margin) {
       sessionSafetyMargin = Objects.requireNonNull(margin, "margin");
@@ -946,8 +836,6 @@ public final class RaftStoreConfig {
      * session is therefore revoked only when its {@linkplain #sessionSafetyMargin safety margin}
      * has passed since the restart. Do not use this option if unfenced work relies on the whole
      * TTL, if another process renews the lease of a session, or if running machines are cloned.
-     *
-     * @since 0.8.0
      */
     public Builder revokesPredecessorSessions() {
       revokesPredecessorSessions = true;
@@ -1002,8 +890,6 @@ public final class RaftStoreConfig {
      * then fill only about a third of the volume. Default: the member accepts such puts, and raises
      * {@code LOW_DISK_SPACE}. Deleting most keys can then fill the volume, which stops the member
      * until the volume is enlarged.
-     *
-     * @since 0.7.0
      */
     public Builder reservesForLongKeys() {
       reservesForLongKeys = true;
@@ -1025,8 +911,6 @@ public final class RaftStoreConfig {
      * container's limit, and on Linux, RocksDB's share must fit into the machine's memory. By
      * default 3/4 of the heap, plus 176 MiB of native memory, or less in a small container. Set it
      * if the application needs much of the heap, or if several stores share a JVM.
-     *
-     * @since 0.3.0
      */
     public Builder memoryBytes(long bytes) {
       memoryBytes = OptionalLong.of(bytes);
@@ -1072,8 +956,6 @@ public final class RaftStoreConfig {
      * <p>A check normally uses up to 10 % of one core, and about 2 % in the first 30 s after a
      * start. Restarts cause at most one check per interval. The check for a backup starts up to 15
      * minutes before the backup is due, and delays it by at most 10 s.
-     *
-     * @since 0.3.0
      */
     public Builder corruptionCheckInterval(Duration interval) {
       corruptionCheckInterval = Objects.requireNonNull(interval, "interval");
@@ -1088,7 +970,6 @@ public final class RaftStoreConfig {
      * @param time zero to switch as soon as all members are upgraded. With 100 years or more, such
      *     as {@code ChronoUnit.FOREVER.getDuration()}, only {@link
      *     io.replistore.api.cluster.Cluster#finalizeUpgrade} switches
-     * @since 0.5.0
      */
     public Builder finalizeUpgradeAfter(Duration time) {
       finalizeUpgradeAfter = Objects.requireNonNull(time, "time");
@@ -1145,8 +1026,6 @@ public final class RaftStoreConfig {
      * free. One of fewer than three voters stops instead of repairing itself. One of two voters
      * waits for a repair if a third is expected: with {@link #voters} of 3 or more, or with a
      * learner and at least three peers.
-     *
-     * @since 0.3.0
      */
     public Builder selfRepair(boolean enabled) {
       selfRepair = enabled;
@@ -1165,8 +1044,6 @@ public final class RaftStoreConfig {
      * listed with a placeholder such as {@code orders-2.invalid.:1}, and remains a voter until it
      * returns or is replaced. If an instance returns after it has transferred its vote in a
      * scale-down, the votes are spread again after the grace period.
-     *
-     * @since 0.2.0
      */
     public Builder voters(int number) {
       voters = OptionalInt.of(number);
@@ -1182,8 +1059,6 @@ public final class RaftStoreConfig {
      * <p>With zero, {@code open} does not wait for the other members. That suits a program that
      * opens a member first and {@linkplain io.replistore.api.cluster.Membership#add adds} it
      * afterwards.
-     *
-     * @since 0.8.0
      */
     public Builder catchUpTimeout(Duration timeout) {
       catchUpTimeout = Objects.requireNonNull(timeout, "timeout");
@@ -1196,8 +1071,6 @@ public final class RaftStoreConfig {
      * member that returns in time keeps its role. Only used with {@link #voters}, and must then be
      * the same on all members. Each new leader counts from zero. The autopilot also waits 1/15 of
      * it after every change of the voters.
-     *
-     * @since 0.4.0
      */
     public Builder autopilotGracePeriod(Duration duration) {
       autopilotGracePeriod = Objects.requireNonNull(duration, "duration");
@@ -1207,7 +1080,6 @@ public final class RaftStoreConfig {
     /**
      * The former name.
      *
-     * @since 0.2.0
      * @deprecated use {@link #autopilotGracePeriod}
      */
     @Deprecated(since = "0.4.0")
@@ -1219,8 +1091,6 @@ public final class RaftStoreConfig {
      * The failure domain of this member, such as the name of a data center or an availability zone.
      * The autopilot spreads the {@link #voters} over as many zones as there are. Up to 64 printable
      * ASCII characters. Default: none.
-     *
-     * @since 0.2.0
      */
     public Builder zone(String name) {
       zone = Objects.requireNonNull(name, "name");
@@ -1231,8 +1101,6 @@ public final class RaftStoreConfig {
      * Prevents the autopilot from promoting this member to a voter. For short-lived instances, and
      * those without a persistent disk. Such an instance does not wait at its start for the
      * replacement of a voter that is down, and does not hasten it. Default: it may be promoted.
-     *
-     * @since 0.2.0
      */
     public Builder neverVotes() {
       neverVotes = true;
@@ -1242,8 +1110,6 @@ public final class RaftStoreConfig {
     /**
      * The maximum number of learners that the autopilot adds; see {@link #voters}. From 0 to 100,
      * which is the default. Further instances wait until a learner slot is free.
-     *
-     * @since 0.2.0
      */
     public Builder learnersMax(int number) {
       learnersMax = number;

@@ -76,7 +76,6 @@ public final class TlsConfig {
    *
    * @param revoked the certificate revocation lists (CRLs) of the CAs. Replace the file when there
    *     is a newer one; existing connections stay open
-   * @since 0.2.0
    */
   public static TlsConfig pemFiles(
       Path certificates, Path privateKey, Path trustedCa, Path revoked) {
@@ -124,7 +123,6 @@ public final class TlsConfig {
    * @param accepted tests the peer's certificate, on both sides of each new connection, after its
    *     chain has been validated; may be called by several threads
    * @throws IllegalStateException for {@link #contexts}, whose trust managers make this decision
-   * @since 0.2.0
    */
   public TlsConfig trustOnly(Predicate<X509Certificate> accepted) {
     Objects.requireNonNull(accepted, "accepted");
@@ -139,18 +137,12 @@ public final class TlsConfig {
    * Returns a copy that opens connections with the certificate and CAs of {@code client}, and uses
    * its own only to accept connections. Use it with a CA that issues certificates for either {@code
    * serverAuth} or {@code clientAuth}, but not both.
-   *
-   * @since 0.3.0
    */
   public TlsConfig connectWith(TlsConfig client) {
     return new TlsConfig(contexts, Optional.of(client.outgoing.orElse(client)));
   }
 
-  /**
-   * The configuration of outgoing connections, if {@link #connectWith} has set one.
-   *
-   * @since 0.3.0
-   */
+  /** The configuration of outgoing connections, if {@link #connectWith} has set one. */
   public Optional<TlsConfig> outgoing() {
     return outgoing;
   }
@@ -169,11 +161,7 @@ public final class TlsConfig {
     }
   }
 
-  /**
-   * Which files are read, for logs; what the application provides itself is not shown.
-   *
-   * @since 0.2.0
-   */
+  /** Which files are read, for logs; what the application provides itself is not shown. */
   @Override
   public String toString() {
     return "TlsConfig["

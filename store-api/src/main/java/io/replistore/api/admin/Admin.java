@@ -41,8 +41,6 @@ import java.util.function.UnaryOperator;
  * LockStatus stuck = admin.lock(LockKind.LOCK, "invoices").orElseThrow();
  * admin.release(LockKind.LOCK, "invoices", stuck.holders().get(0).token());
  * }</pre>
- *
- * @since 0.5.0
  */
 public interface Admin {
   /**
@@ -57,8 +55,6 @@ public interface Admin {
    * check short after 3 s. A limit that is reached, or a read that fails, is listed as {@link
    * Problem.Kind#UNCHECKED}. The default implementation omits health, namespaces, the quota and
    * recent changes.
-   *
-   * @since 0.6.0
    */
   default List<Problem> problems() {
     ProblemCheck check = new ProblemCheck(Instant.now(), revision -> Optional.empty());
@@ -73,8 +69,6 @@ public interface Admin {
   /**
    * Returns the first 100 locks, semaphores or elections that are held; see {@link #locks(LockKind,
    * UnaryOperator)}.
-   *
-   * @since 0.6.0
    */
   default Page<LockStatus> locks(LockKind kind) {
     return locks(kind, o -> o);
@@ -96,11 +90,7 @@ public interface Admin {
    */
   boolean release(LockKind kind, String name, FencingToken token);
 
-  /**
-   * Returns the first 100 partition groups; see {@link #partitionGroups(UnaryOperator)}.
-   *
-   * @since 0.6.0
-   */
+  /** Returns the first 100 partition groups; see {@link #partitionGroups(UnaryOperator)}. */
   default Page<PartitionGroupStatus> partitionGroups() {
     return partitionGroups(o -> o);
   }
@@ -108,11 +98,7 @@ public interface Admin {
   /** Returns a page of the partition groups that have participants. */
   Page<PartitionGroupStatus> partitionGroups(UnaryOperator<PageOptions> options);
 
-  /**
-   * Returns the first 100 jobs; see {@link #jobs(UnaryOperator)}.
-   *
-   * @since 0.6.0
-   */
+  /** Returns the first 100 jobs; see {@link #jobs(UnaryOperator)}. */
   default Page<JobSummary> jobs() {
     return jobs(o -> o);
   }
@@ -142,7 +128,6 @@ public interface Admin {
    * @param last the last due time, inclusive
    * @return how many runs were requested; those that are already being repeated do not count
    * @throws InvalidArgumentException if {@code last} is before {@code first}
-   * @since 0.6.0
    */
   default int rerun(String job, Instant first, Instant last) {
     throw new UnsupportedOperationException(getClass().getName() + " cannot rerun a series");
@@ -156,7 +141,6 @@ public interface Admin {
    * @param last the last due time, inclusive
    * @return false if the job has no failed run in that range; nothing has changed
    * @throws InvalidArgumentException if {@code last} is before {@code first}
-   * @since 0.6.0
    */
   default boolean dismiss(String job, Instant first, Instant last) {
     throw new UnsupportedOperationException(getClass().getName() + " cannot dismiss runs");
@@ -183,17 +167,12 @@ public interface Admin {
    *
    * @param job a {@link JobSummary#id}
    * @return false if there is no such job, or it is in use; nothing has changed
-   * @since 0.7.0
    */
   default boolean dismissJob(String job) {
     throw new UnsupportedOperationException(getClass().getName() + " cannot dismiss a job");
   }
 
-  /**
-   * Returns the first 100 queues; see {@link #queues(QueueKind, UnaryOperator)}.
-   *
-   * @since 0.6.0
-   */
+  /** Returns the first 100 queues; see {@link #queues(QueueKind, UnaryOperator)}. */
   default Page<QueueStatus> queues(QueueKind kind) {
     return queues(kind, o -> o);
   }
@@ -204,8 +183,6 @@ public interface Admin {
   /**
    * Returns the first 100 claimed items of a queue; see {@link #claims(QueueKind, String,
    * UnaryOperator)}.
-   *
-   * @since 0.6.0
    */
   default Page<ClaimedItem> claims(QueueKind kind, String queue) {
     return claims(kind, queue, o -> o);
@@ -217,8 +194,6 @@ public interface Admin {
   /**
    * Returns the first 100 dead letters of a queue; see {@link #deadLetters(QueueKind, String,
    * UnaryOperator)}.
-   *
-   * @since 0.6.0
    */
   default Page<DeadItem> deadLetters(QueueKind kind, String queue) {
     return deadLetters(kind, queue, o -> o);
@@ -243,11 +218,7 @@ public interface Admin {
    */
   int discard(QueueKind kind, String queue, Collection<String> ids);
 
-  /**
-   * Returns the first 100 configurations; see {@link #configurations(UnaryOperator)}.
-   *
-   * @since 0.6.0
-   */
+  /** Returns the first 100 configurations; see {@link #configurations(UnaryOperator)}. */
   default Page<ConfigStatus> configurations() {
     return configurations(o -> o);
   }
@@ -262,11 +233,7 @@ public interface Admin {
    */
   List<ConfigChange> history(Bytes prefix);
 
-  /**
-   * Works like {@link #history(Bytes)}, for the UTF-8 encoding of {@code prefix}.
-   *
-   * @since 0.6.0
-   */
+  /** Works like {@link #history(Bytes)}, for the UTF-8 encoding of {@code prefix}. */
   default List<ConfigChange> history(String prefix) {
     return history(Bytes.utf8(prefix));
   }
@@ -274,18 +241,12 @@ public interface Admin {
   /**
    * Returns the stored values of a configuration, valid or not. Pass their revision to {@link
    * #change}.
-   *
-   * @since 0.6.0
    */
   default ConfigVersion<ConfigValues> values(Bytes prefix) {
     throw new UnsupportedOperationException(getClass().getName() + " cannot show a configuration");
   }
 
-  /**
-   * Works like {@link #values(Bytes)}, for the UTF-8 encoding of {@code prefix}.
-   *
-   * @since 0.6.0
-   */
+  /** Works like {@link #values(Bytes)}, for the UTF-8 encoding of {@code prefix}. */
   default ConfigVersion<ConfigValues> values(String prefix) {
     return values(Bytes.utf8(prefix));
   }
@@ -294,17 +255,12 @@ public interface Admin {
    * Returns the values that a {@link #revert} to the version at {@code revision} would leave.
    *
    * @throws InvalidArgumentException if the history has no such version
-   * @since 0.6.0
    */
   default ConfigValues values(Bytes prefix, Revision revision) {
     throw new UnsupportedOperationException(getClass().getName() + " cannot show a configuration");
   }
 
-  /**
-   * Works like {@link #values(Bytes, Revision)}, for the UTF-8 encoding of {@code prefix}.
-   *
-   * @since 0.6.0
-   */
+  /** Works like {@link #values(Bytes, Revision)}, for the UTF-8 encoding of {@code prefix}. */
   default ConfigValues values(String prefix, Revision revision) {
     return values(Bytes.utf8(prefix), revision);
   }
@@ -316,18 +272,12 @@ public interface Admin {
    *
    * <p>Call this after a {@link #change} to learn whether that has an effect: it waits about a
    * second for the views to apply the stored values.
-   *
-   * @since 0.7.0
    */
   default List<ConfigSetting> settings(Bytes prefix) {
     return List.of();
   }
 
-  /**
-   * Works like {@link #settings(Bytes)}, for the UTF-8 encoding of {@code prefix}.
-   *
-   * @since 0.7.0
-   */
+  /** Works like {@link #settings(Bytes)}, for the UTF-8 encoding of {@code prefix}. */
   default List<ConfigSetting> settings(String prefix) {
     return settings(Bytes.utf8(prefix));
   }
@@ -348,7 +298,6 @@ public interface Admin {
    *     condition of the edit does not hold; nothing has changed
    * @throws ConfigRejectedException if a view rejects the result; nothing has changed
    * @throws InvalidArgumentException if this instance has no open view to validate the result
-   * @since 0.6.0
    */
   default Revision change(Bytes prefix, Revision seen, Consumer<ConfigEdit> edit) {
     throw new UnsupportedOperationException(
@@ -358,8 +307,6 @@ public interface Admin {
   /**
    * Works like {@link #change(Bytes, Revision, Consumer)}, for the UTF-8 encoding of {@code
    * prefix}.
-   *
-   * @since 0.6.0
    */
   default Revision change(String prefix, Revision seen, Consumer<ConfigEdit> edit) {
     return change(Bytes.utf8(prefix), seen, edit);
@@ -380,11 +327,7 @@ public interface Admin {
    */
   Revision revert(Bytes prefix, Revision revision);
 
-  /**
-   * Works like {@link #revert(Bytes, Revision)}, for the UTF-8 encoding of {@code prefix}.
-   *
-   * @since 0.6.0
-   */
+  /** Works like {@link #revert(Bytes, Revision)}, for the UTF-8 encoding of {@code prefix}. */
   default Revision revert(String prefix, Revision revision) {
     return revert(Bytes.utf8(prefix), revision);
   }
@@ -395,7 +338,6 @@ public interface Admin {
    * @param seen the revision of the {@link #values(Bytes) values} that the operator saw
    * @throws GuardFailedException if the configuration has changed after {@code seen}; nothing has
    *     changed
-   * @since 0.6.0
    */
   default Revision revert(Bytes prefix, Revision revision, Revision seen) {
     throw new UnsupportedOperationException(getClass().getName() + " cannot revert conditionally");
@@ -404,8 +346,6 @@ public interface Admin {
   /**
    * Works like {@link #revert(Bytes, Revision, Revision)}, for the UTF-8 encoding of {@code
    * prefix}.
-   *
-   * @since 0.6.0
    */
   default Revision revert(String prefix, Revision revision, Revision seen) {
     return revert(Bytes.utf8(prefix), revision, seen);
@@ -420,7 +360,6 @@ public interface Admin {
    * @throws GuardFailedException if the configuration has changed after {@code seen}; nothing was
    *     erased
    * @throws InvalidArgumentException if the prefix has neither a history nor an open view
-   * @since 0.6.0
    */
   default void eraseHistory(Bytes prefix, Revision seen) {
     throw new UnsupportedOperationException(getClass().getName() + " cannot erase a history");
@@ -428,8 +367,6 @@ public interface Admin {
 
   /**
    * Works like {@link #eraseHistory(Bytes, Revision)}, for the UTF-8 encoding of {@code prefix}.
-   *
-   * @since 0.6.0
    */
   default void eraseHistory(String prefix, Revision seen) {
     eraseHistory(Bytes.utf8(prefix), seen);
@@ -443,11 +380,7 @@ public interface Admin {
    */
   Usage usage(Bytes prefix);
 
-  /**
-   * Works like {@link #usage(Bytes)}, for the UTF-8 encoding of {@code prefix}.
-   *
-   * @since 0.6.0
-   */
+  /** Works like {@link #usage(Bytes)}, for the UTF-8 encoding of {@code prefix}. */
   default Usage usage(String prefix) {
     return usage(Bytes.utf8(prefix));
   }

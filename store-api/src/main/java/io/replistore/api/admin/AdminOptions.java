@@ -12,7 +12,6 @@ import java.util.function.Predicate;
  *     unknown
  * @param readable whether the user may read all keys in a range
  * @param writable whether the user may write all keys in a range
- * @since 0.5.0
  */
 public record AdminOptions(
     String user, Predicate<KeyRange> readable, Predicate<KeyRange> writable) {

@@ -11,7 +11,6 @@ import java.time.Duration;
  * @param lease the lease of the consumer's session
  * @param age the time since the item was claimed
  * @param deliveries how often the item was claimed, including this time
- * @since 0.5.0
  */
 public record ClaimedItem(
     String id, String instance, LeaseId lease, Duration age, long deliveries) {}

@@ -16,7 +16,6 @@ import java.util.Optional;
  * @param user the {@link AdminOptions#user} who wrote the version; empty if unknown
  * @param edits how this version differs from the previous version; empty if that is not known, as
  *     for the first one
- * @since 0.5.0
  */
 public record ConfigChange(
     Revision revision, Optional<Instant> time, String instance, String user, List<Edit> edits) {

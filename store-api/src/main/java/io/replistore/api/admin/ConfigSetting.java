@@ -18,7 +18,6 @@ import java.util.Optional;
  * @param state whether the stored value is in effect, and otherwise why not
  * @param related for {@link State#UNREAD} and {@link State#UNKNOWN}, the closest name that is read;
  *     for {@link State#OVERRIDDEN}, the spelling that wins, if that is stored too
- * @since 0.7.0
  */
 public record ConfigSetting(
     String name,
@@ -54,8 +53,6 @@ public record ConfigSetting(
     /**
      * A Spring application has received the stored text without its leading and trailing
      * whitespace. The property {@code replistore.config.keeps-whitespace} prevents that.
-     *
-     * @since 0.8.0
      */
     TRIMMED
   }

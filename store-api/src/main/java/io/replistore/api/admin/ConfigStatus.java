@@ -16,7 +16,6 @@ import java.util.Optional;
  * @param unread the stored names that no view on this instance reads, such as misspelt ones, those
  *     that another spelling overrides, or those that Spring reads only before the store opens; at
  *     most 100, and none where that cannot be known
- * @since 0.5.0
  */
 public record ConfigStatus(
     Bytes prefix,

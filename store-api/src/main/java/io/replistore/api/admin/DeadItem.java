@@ -11,7 +11,6 @@ import java.util.Optional;
  * @param reason why the item became a dead letter; empty if release 0.4.0 moved the item
  * @param valueStart the first {@link #VALUE_BYTES_MAX} bytes of the item's value
  * @param valueBytes the length of the whole value
- * @since 0.5.0
  */
 public record DeadItem(String id, Optional<DeadLetter> reason, Bytes valueStart, int valueBytes) {
   /** The maximum length of {@link #valueStart()}, in bytes. */

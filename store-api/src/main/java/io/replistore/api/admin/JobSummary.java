@@ -23,7 +23,6 @@ import java.util.Optional;
  * @param nextRun the next due time, which is in the past if the job is overdue
  * @param failures the runs that did not succeed and were neither repeated successfully nor
  *     dismissed, oldest first; since 0.6.0
- * @since 0.5.0
  */
 public record JobSummary(
     String id,
@@ -36,11 +35,7 @@ public record JobSummary(
     Optional<Instant> nextRun,
     List<FailedRuns> failures) {
 
-  /**
-   * Copies the list.
-   *
-   * @since 0.6.0
-   */
+  /** Copies the list. */
   public JobSummary {
     failures = List.copyOf(failures);
   }
@@ -67,7 +62,6 @@ public record JobSummary(
    * @param last the newest due time
    * @param count the number of due times
    * @param outcome the result of each run
-   * @since 0.6.0
    */
   public record FailedRuns(Instant first, Instant last, long count, Outcome outcome) {}
 

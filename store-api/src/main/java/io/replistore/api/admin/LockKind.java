@@ -1,10 +1,6 @@
 package io.replistore.api.admin;
 
-/**
- * The recipes that have holders and waiters.
- *
- * @since 0.5.0
- */
+/** The recipes that have holders and waiters. */
 public enum LockKind {
   /** An exclusive lock. */
   LOCK,

@@ -17,7 +17,6 @@ import java.util.List;
  * @param waiters the next {@link #CONTENDERS_MAX} waiters, in the order in which they will acquire
  *     the recipe
  * @param waiterCount the number of all waiters
- * @since 0.5.0
  */
 public record LockStatus(
     LockKind kind,

@@ -10,7 +10,6 @@ import java.util.Optional;
  * @param next the cursor to pass to {@link PageOptions#after(String)} for the next page; empty on
  *     the last page
  * @param <T> the type of the items
- * @since 0.5.0
  */
 public record Page<T>(List<T> items, Optional<String> next) {
   /** Copies the list. */

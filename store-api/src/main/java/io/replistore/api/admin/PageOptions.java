@@ -9,7 +9,6 @@ import java.util.Objects;
  * @param prefix the prefix of the names or IDs to list; empty for all items
  * @param after the {@link Page#next} of the previous page; empty for the first
  * @param limit the maximum number of items
- * @since 0.5.0
  */
 public record PageOptions(String prefix, String after, int limit) {
   /** The maximum number of items on a page. */

@@ -9,7 +9,6 @@ import java.util.List;
  * @param count the number of partitions
  * @param participants the number of participants, including those that own nothing
  * @param shares one share for each participant that owns partitions
- * @since 0.5.0
  */
 public record PartitionGroupStatus(String name, int count, int participants, List<Share> shares) {
   /** Copies the list. */

@@ -14,7 +14,6 @@ import io.replistore.api.internal.Runbook;
  *     quota
  * @param recipeKind the name of a {@link LockKind} or a {@link QueueKind}; empty for other subjects
  * @param description a human-readable line that names the subject, and quotes no stored value
- * @since 0.6.0
  */
 public record Problem(
     Kind kind,
@@ -51,8 +50,6 @@ public record Problem(
    * messages of exceptions. This member's reason appears there only if the caller may read all
    * keys, or if the member is not ready, because the gateway's {@code /readyz} then returns it to
    * anyone.
-   *
-   * @since 0.7.0
    */
   public String code() {
     return kind == Kind.UNCHECKED && name.matches("[A-Z_]+") ? name : kind.name();
@@ -61,8 +58,6 @@ public record Problem(
   /**
    * Returns the section of the manual that has the next steps, such as {@code
    * docs/operations/on-call.md#a-lock-is-stuck}.
-   *
-   * @since 0.7.0
    */
   public String runbook() {
     return Runbook.sectionFor(code());

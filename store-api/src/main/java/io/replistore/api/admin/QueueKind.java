@@ -1,10 +1,6 @@
 package io.replistore.api.admin;
 
-/**
- * The kinds of queues. Queues of different kinds are separate, even if they have the same name.
- *
- * @since 0.5.0
- */
+/** The kinds of queues. Queues of different kinds are separate, even if they have the same name. */
 public enum QueueKind {
   /** A {@link io.replistore.api.coordination.SharedQueue}. */
   FIFO,

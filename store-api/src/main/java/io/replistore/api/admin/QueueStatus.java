@@ -14,7 +14,6 @@ import java.time.Duration;
  * @param waitingConsumers the number of consumers that wait for an item, and of workers that accept
  *     items
  * @param deadLetters the number of items in the dead-letter queue
- * @since 0.5.0
  */
 public record QueueStatus(
     QueueKind kind,

@@ -11,7 +11,6 @@ import java.util.List;
  * @param parts the 100 largest groups of keys, largest first. A group ends at the next slash that
  *     does not directly follow the prefix; a key without one is a group of its own
  * @param isExact false if there was too much to read, so that the numbers are estimates
- * @since 0.5.0
  */
 public record Usage(Part total, List<Part> parts, boolean isExact) {
   /** Copies the list. */

@@ -12,7 +12,6 @@ import java.time.Instant;
  * @param last when the cluster's newest file was started
  * @param revision the revision of the newest file
  * @param liveBytes the amount of data at that revision, as the quota of a store counts it
- * @since 0.3.0
  */
 public record ArchivedCluster(
     String id, Instant first, Instant last, Revision revision, long liveBytes) {

@@ -11,6 +11,5 @@ import java.util.Optional;
  * @param key the key that differs
  * @param before the key's entry in the first backup; empty if the key did not exist
  * @param after the key's entry in the second backup; empty if the key did not exist
- * @since 0.2.0
  */
 public record BackupDifference(Bytes key, Optional<KeyValue> before, Optional<KeyValue> after) {}

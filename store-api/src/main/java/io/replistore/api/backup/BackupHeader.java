@@ -23,7 +23,6 @@ import java.util.Optional;
  * @param createdAt when the backup was started, by the clock of the member
  * @param release the version of Replistore that wrote the backup; {@code unreleased} if the classes
  *     do not come from a jar
- * @since 0.2.0
  */
 public record BackupHeader(
     int format,
@@ -40,8 +39,6 @@ public record BackupHeader(
    * Returns the cluster ID, a random number chosen at bootstrap, as 16 hexadecimal digits; empty if
    * the cluster has none. A cluster that was bootstrapped again under the same name has a different
    * ID.
-   *
-   * @since 0.4.0
    */
   public Optional<String> clusterId() {
     return founding;

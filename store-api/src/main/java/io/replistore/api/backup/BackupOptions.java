@@ -16,7 +16,6 @@ import java.util.Optional;
  * @param bytesPerSecondMax the maximum write rate, in bytes/s; positive
  * @param timeout how long to wait until this member can serve a linearizable read; empty for the
  *     store's default. It does not limit how long the writing takes
- * @since 0.2.0
  */
 public record BackupOptions(
     boolean withHistory, long bytesPerSecondMax, Optional<Duration> timeout) {
@@ -48,8 +47,6 @@ public record BackupOptions(
   /**
    * Omits the history: each key has only its latest version. The backup is smaller, and can only be
    * restored at its own revision.
-   *
-   * @since 0.4.0
    */
   public BackupOptions withoutHistory() {
     return new BackupOptions(false, bytesPerSecondMax, timeout);

@@ -8,6 +8,5 @@ import io.replistore.api.Result;
  *
  * @param header the response header; its revision is the revision of the backup
  * @param summary a summary of the backup's content
- * @since 0.2.0
  */
 public record BackupResult(Header header, BackupSummary summary) implements Result {}

@@ -22,7 +22,6 @@ import java.util.function.UnaryOperator;
  *     only weeks that have one
  * @param options the content and rate limit of the backups
  * @param changesEvery the interval of incremental backups; see {@link #incrementalEvery()}
- * @since 0.2.0
  */
 public record BackupSchedule(
     Duration every,
@@ -102,8 +101,6 @@ public record BackupSchedule(
    * the oldest of the {@code keepLast} newest backups; see {@code BackupArchive} in store-core. If
    * the changes were compacted before they could be archived, a full backup is made instead, and
    * the revisions in between are missing. So keep the history for longer than {@code interval}.
-   *
-   * @since 0.4.0
    */
   public BackupSchedule incrementalEvery(Duration interval) {
     return new BackupSchedule(
@@ -120,11 +117,7 @@ public record BackupSchedule(
     return incrementalEvery(interval);
   }
 
-  /**
-   * Returns the interval of incremental backups; empty for none.
-   *
-   * @since 0.4.0
-   */
+  /** Returns the interval of incremental backups; empty for none. */
   public Optional<Duration> incrementalEvery() {
     return changesEvery;
   }

@@ -16,7 +16,6 @@ import java.util.Optional;
  * @param made the number of backups that this member has made
  * @param failed the number of failed attempts on this member
  * @param lastFailure why the last attempt failed; empty if it succeeded
- * @since 0.2.0
  */
 public record BackupStatus(
     boolean isInCharge,

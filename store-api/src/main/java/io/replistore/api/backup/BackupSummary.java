@@ -19,7 +19,6 @@ import io.replistore.api.Revision;
  * @param bytes the size of the backup itself
  * @param digest the SHA-256 digest at the end of the backup, as 64 hexadecimal digits. Two files
  *     with the same digest are copies of one backup
- * @since 0.2.0
  */
 public record BackupSummary(
     BackupHeader header, long keys, long versions, long leases, long bytes, String digest) {

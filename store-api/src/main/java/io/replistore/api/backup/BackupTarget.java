@@ -45,8 +45,6 @@ import java.util.List;
  *   }
  * }
  * }</pre>
- *
- * @since 0.2.0
  */
 public interface BackupTarget {
   /**

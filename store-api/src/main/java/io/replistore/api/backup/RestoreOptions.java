@@ -19,7 +19,6 @@ import java.util.Optional;
  * @param atRevision the revision at which to restore; empty for that of the backup
  * @param withHeld whether to also restore what members of the old cluster held
  * @param beyond a revision that was already issued, in addition to that of the backup
- * @since 0.2.0
  */
 public record RestoreOptions(
     Optional<Revision> atRevision, boolean withHeld, Optional<Revision> beyond) {

@@ -4,8 +4,6 @@ package io.replistore.api.backup;
  * A handle for the backups that a store makes automatically while this member is the leader.
  * Closing it stops them, and aborts one that is in progress. They also stop when the store is
  * closed.
- *
- * @since 0.2.0
  */
 public interface ScheduledBackups extends AutoCloseable {
   /** Returns the status of the backups, as far as this member knows. */

@@ -16,8 +16,6 @@ public enum Alarm {
    * A scheduled backup has failed or is late, see {@link
    * io.replistore.api.maintenance.Maintenance#scheduleBackups}. Only the leader reports this,
    * because it makes the backups. The alarm clears with the next successful backup.
-   *
-   * @since 0.2.0
    */
   NO_BACKUP(false),
   /**
@@ -27,29 +25,21 @@ public enum Alarm {
    * <p>The member checks its own certificate chain and its CA every 10 s, and those of a gateway
    * that serves it. For an {@code SSLContext} of the application, the CA is checked only if it is
    * part of the chain.
-   *
-   * @since 0.3.0
    */
   CERTIFICATE_EXPIRING(false),
   /**
    * One of this member's {@link Monitoring#certificates} has expired. Open connections keep
    * working, but new ones fail. The alarm ends when the certificate is replaced.
-   *
-   * @since 0.3.0
    */
   CERTIFICATE_EXPIRED(true),
   /**
    * This member is configured with peers that are not members of its stored cluster, which has
    * fewer than three voters. The alarm ends when they have joined, or are no longer configured.
-   *
-   * @since 0.3.0
    */
   PEERS_MISSING(true),
   /**
    * A configuration view on this member rejects the stored values, see {@link
    * Monitoring#rejectedConfigurations}. The alarm ends when they are corrected.
-   *
-   * @since 0.3.0
    */
   CONFIG_REJECTED(false),
   /**
@@ -57,15 +47,11 @@ public enum Alarm {
    * agrees, not counting unverified copies of other members. All members continue to serve, but
    * scheduled backups fail. The alarm ends when a later check finds a majority. Also raised by a
    * member whose data is damaged, until it is repaired.
-   *
-   * @since 0.3.0
    */
   CORRUPT(true),
   /**
    * An instance at a configured or discovered address has this cluster's name but a different
    * cluster ID, so two clusters may accept writes. The alarm ends when that instance is stopped.
-   *
-   * @since 0.3.0
    */
   CLUSTER_ID_MISMATCH(true),
   /**
@@ -73,8 +59,6 @@ public enum Alarm {
    * 5 minutes. A check is due after a start, and one interval after the last one. The time adds up
    * over restarts; time without a leader does not count. The alarm ends with the next check that
    * compares this member with a majority of voters.
-   *
-   * @since 0.3.0
    */
   DATA_UNVERIFIED(false),
   /**
@@ -83,8 +67,6 @@ public enum Alarm {
    * revisions. The alarm ends when an operator has removed them. The leader also raises it if the
    * cluster was bootstrapped empty, and its backup target has the backups of an earlier cluster
    * with the same name.
-   *
-   * @since 0.4.0
    */
   DATA_SET_ASIDE(false),
 
@@ -93,8 +75,6 @@ public enum Alarm {
    * upgrade from 0.4.0 is finalized, these are all leases and keys with a TTL. At four times as
    * many, this member rejects new ones and also raises {@link #NO_SPACE}; sessions, deletes and
    * other puts still work.
-   *
-   * @since 0.5.0
    */
   TOO_MANY_LEASES(false),
 
@@ -108,8 +88,6 @@ public enum Alarm {
    *
    * <p>An overload raises the alarm after six attempts. It is also raised if the key of a held lock
    * or leadership cannot be watched, because {@code isHeld} would then miss a deletion of the key.
-   *
-   * @since 0.5.0
    */
   RECIPE_BLOCKED(false),
 
@@ -117,8 +95,6 @@ public enum Alarm {
    * This member's data volume has less free space than its data takes, or less than 64 MiB, or too
    * little for the leader's snapshot. {@link LocalHealth#reason} has the sizes. The alarm ends when
    * there is enough space.
-   *
-   * @since 0.5.0
    */
   LOW_DISK_SPACE(false),
 
@@ -132,8 +108,6 @@ public enum Alarm {
    * time; its downtime does not count. An instance that has waited for the member never bootstraps
    * a cluster, so give it a new data directory to start over. A restart of the member ends the
    * member's alarm.
-   *
-   * @since 0.5.0
    */
   DUPLICATE_NAME(false),
 
@@ -141,8 +115,6 @@ public enum Alarm {
    * At least 4 of the last 8 fsyncs of this member's Raft log took 500 ms or more. The alarm ends
    * with faster ones, or 5 minutes after the last slow one. It is also raised while applying
    * entries, using the Raft log or saving a vote has kept requests waiting for 5 s.
-   *
-   * @since 0.5.0
    */
   SLOW_DISK(false),
 
@@ -152,8 +124,6 @@ public enum Alarm {
    * is 6 responses that were lost or 150 ms late, at least 3 s apart; constant latency does not
    * count. A follower counts the leader's responses. The leader raises the alarm if it has no
    * quorum without the slow members.
-   *
-   * @since 0.5.0
    */
   SLOW_NETWORK(false),
 
@@ -168,8 +138,6 @@ public enum Alarm {
    * adds up over restarts; downtime and changes of the wall clock do not count. A client counts
    * from its start. The alarm also ends if the work is not attempted for the length of its limit,
    * as with a topic that is no longer used.
-   *
-   * @since 0.6.0
    */
   DUTY_OVERDUE(false);
 
@@ -182,8 +150,6 @@ public enum Alarm {
   /**
    * Returns whether the member is not healthy while this alarm is raised, because requests,
    * connections or replication fail. Other alarms are warnings.
-   *
-   * @since 0.3.0
    */
   public boolean isCritical() {
     return isCritical;

@@ -9,7 +9,6 @@ import java.util.stream.Stream;
 /**
  * The former {@link AutopilotStatus}, with the same components in the same order.
  *
- * @since 0.2.0
  * @deprecated use {@link AutopilotStatus}
  */
 @Deprecated(since = "0.4.0")
@@ -29,11 +28,7 @@ public record Arrangement(
     waiting = List.copyOf(waiting);
   }
 
-  /**
-   * Converts {@code status}, for implementations of the deprecated methods.
-   *
-   * @since 0.4.0
-   */
+  /** Converts {@code status}, for implementations of the deprecated methods. */
   public static Arrangement of(AutopilotStatus status) {
     AutopilotStatus.Steps steps = status.steps();
     return new Arrangement(

@@ -26,7 +26,6 @@ import java.util.OptionalInt;
  * @param next the step that the leader is executing; empty if it is idle
  * @param reason a human-readable reason for the step, or for being idle
  * @param steps counters of the steps so far
- * @since 0.4.0
  */
 public record AutopilotStatus(
     List<Member> members,

@@ -11,7 +11,6 @@ import java.time.Instant;
  * @param subject the distinguished name of the certificate's subject
  * @param notBefore when the certificate became valid
  * @param notAfter when the certificate expires
- * @since 0.3.0
  */
 public record CertificateStatus(
     String use, boolean isAuthority, String subject, Instant notBefore, Instant notAfter) {}

@@ -19,11 +19,7 @@ import java.util.Optional;
  * }</pre>
  */
 public interface Cluster {
-  /**
-   * Returns the name of the cluster, which all its members have in their configuration.
-   *
-   * @since 0.2.0
-   */
+  /** Returns the name of the cluster, which all its members have in their configuration. */
   default String name() {
     return "local";
   }
@@ -38,8 +34,6 @@ public interface Cluster {
    * Returns the attributes that {@code member} publishes, for example its client address. This
    * queries the member, and blocks for at most an election timeout. If it does not respond, this
    * returns its last known attributes, or none if it was not queried before.
-   *
-   * @since 0.2.0
    */
   default Map<String, String> attributes(MemberId member) {
     Objects.requireNonNull(member, "member");
@@ -52,7 +46,6 @@ public interface Cluster {
    *
    * @throws io.replistore.api.error.InvalidArgumentException if the name and the value have more
    *     than 4096 characters, or if there are 16 attributes already
-   * @since 0.2.0
    */
   default void setAttribute(String name, String value) {}
 
@@ -100,8 +93,6 @@ public interface Cluster {
    * <p>In one case a member is ready although its requests fail: when the voters that it needs are
    * not running, because an orchestrator may start them only after this member is ready. That takes
    * 30 seconds after a start, and five minutes after a lost quorum.
-   *
-   * @since 0.2.0
    */
   default boolean isReady() {
     return leader().isPresent();
@@ -110,8 +101,6 @@ public interface Cluster {
   /**
    * Returns the readiness and health of this member, with the reason. Never blocks, and never
    * throws.
-   *
-   * @since 0.3.0
    */
   default LocalHealth localHealth() {
     return isReady()
@@ -125,7 +114,6 @@ public interface Cluster {
    *
    * @return empty if the cluster uses the storage format of this release, in memory, and on a
    *     client
-   * @since 0.5.0
    */
   default Optional<RollbackWindow> rollbackWindow() {
     return Optional.empty();
@@ -142,7 +130,6 @@ public interface Cluster {
    * @throws io.replistore.api.error.IndeterminateException if the outcome is unknown
    * @throws io.replistore.api.error.NotPermittedException on a client, in a namespace, and on a
    *     read-only store
-   * @since 0.5.0
    */
   default void finalizeUpgrade() {}
 
@@ -153,7 +140,6 @@ public interface Cluster {
    * @throws UnavailableException if this member is not ready within {@code timeout}; the message
    *     gives the reason
    * @throws StoreClosedException if the store is closed
-   * @since 0.2.0
    */
   default void awaitReady(Duration timeout) {
     Objects.requireNonNull(timeout, "timeout");

@@ -20,7 +20,6 @@ import java.util.Optional;
  * @param revision the revision of the member's data after applying that entry
  * @param findings what may be missing, as sentences for the operator: damage in the directory, and
  *     after a recovery the state of each other member
- * @since 0.4.0
  */
 public record DirectorySummary(
     String cluster,

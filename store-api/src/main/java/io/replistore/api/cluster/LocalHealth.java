@@ -21,6 +21,5 @@ package io.replistore.api.cluster;
  *     Alarm#DUPLICATE_NAME}, {@link Alarm#SLOW_DISK}, {@link Alarm#SLOW_NETWORK}, {@link
  *     Alarm#TOO_MANY_LEASES}, {@link Alarm#DATA_UNVERIFIED}, {@link Alarm#DUTY_OVERDUE} or {@link
  *     Alarm#RECIPE_BLOCKED}
- * @since 0.3.0
  */
 public record LocalHealth(String state, boolean ready, boolean healthy, String reason) {}

@@ -120,7 +120,6 @@ public interface Membership {
    * @return the remaining members
    * @throws io.replistore.api.error.MemberNotFoundException if there is no such member
    * @throws QuorumAtRiskException as for {@link #remove}
-   * @since 0.2.0
    */
   default List<Member> forget(MemberId id) {
     return remove(id);
@@ -157,7 +156,6 @@ public interface Membership {
    * Queries the leader, and blocks for at most the request timeout.
    *
    * @throws io.replistore.api.error.UnavailableException if no leader responds in time
-   * @since 0.4.0
    */
   @SuppressWarnings("deprecation")
   default AutopilotStatus autopilotStatus() {
@@ -168,7 +166,6 @@ public interface Membership {
   /**
    * This is the former name of {@link #autopilotStatus}.
    *
-   * @since 0.2.0
    * @deprecated use {@link #autopilotStatus}
    */
   @Deprecated(since = "0.4.0")
@@ -182,7 +179,6 @@ public interface Membership {
    * changes through this interface still work.
    *
    * @return the current members
-   * @since 0.4.0
    */
   default List<Member> pauseAutopilot() {
     return holdArranging();
@@ -191,7 +187,6 @@ public interface Membership {
   /**
    * This is the former name of {@link #pauseAutopilot}.
    *
-   * @since 0.2.0
    * @deprecated use {@link #pauseAutopilot}
    */
   @Deprecated(since = "0.4.0")
@@ -199,11 +194,7 @@ public interface Membership {
     return list();
   }
 
-  /**
-   * Resumes the autopilot after {@link #pauseAutopilot}.
-   *
-   * @since 0.4.0
-   */
+  /** Resumes the autopilot after {@link #pauseAutopilot}. */
   default List<Member> resumeAutopilot() {
     return resumeArranging();
   }
@@ -211,7 +202,6 @@ public interface Membership {
   /**
    * This is the former name of {@link #resumeAutopilot}.
    *
-   * @since 0.2.0
    * @deprecated use {@link #resumeAutopilot}
    */
   @Deprecated(since = "0.4.0")
@@ -234,7 +224,6 @@ public interface Membership {
    *     respond
    * @throws io.replistore.api.error.UnavailableException if this member is still a member after the
    *     timeout
-   * @since 0.2.0
    */
   default void leave(Duration timeout) {
     throw new QuorumAtRiskException(1, Set.of(), Set.of());

@@ -20,8 +20,6 @@ import javax.net.ssl.SSLContext;
  * }</pre>
  *
  * <p>More metrics may be added. A store that does not support one reports 0.
- *
- * @since 0.2.0
  */
 public interface Monitoring {
   /**
@@ -37,8 +35,6 @@ public interface Monitoring {
   /**
    * Returns the free space on this member's data volume, measured every few seconds. Empty for a
    * store without a disk, and if the file system reports no plausible value.
-   *
-   * @since 0.5.0
    */
   default OptionalLong diskFreeBytes() {
     return OptionalLong.empty();
@@ -47,8 +43,6 @@ public interface Monitoring {
   /**
    * Returns the part of {@link StoreStatus#liveBytes} that the store frees by itself near its
    * quota: the history with the default compaction, and otherwise 0.
-   *
-   * @since 0.5.0
    */
   default long reclaimableBytes() {
     return 0;
@@ -75,11 +69,7 @@ public interface Monitoring {
     return 0;
   }
 
-  /**
-   * Returns how often this member has replaced its data with a fresh copy since it was opened.
-   *
-   * @since 0.3.0
-   */
+  /** Returns how often this member has replaced its data with a fresh copy since it was opened. */
   default long repairs() {
     return 0;
   }
@@ -101,8 +91,6 @@ public interface Monitoring {
 
   /**
    * Returns the share of this member's {@code memoryBytes} that an etcd gateway may use, in bytes.
-   *
-   * @since 0.3.0
    */
   default long gatewayMemoryBytes() {
     return 0;
@@ -124,8 +112,6 @@ public interface Monitoring {
   /**
    * Returns the status of the autopilot on the leader; empty on all other members. {@link
    * Membership#autopilotStatus} queries the leader instead.
-   *
-   * @since 0.4.0
    */
   @SuppressWarnings("deprecation")
   default Optional<AutopilotStatus> autopilotStatus() {
@@ -147,8 +133,6 @@ public interface Monitoring {
    * connections between members and for everything passed to {@link #monitorCertificates}. A
    * replaced certificate shows up within 10 seconds. Of an {@code SSLContext} that the application
    * has built, only the chain that it presents is known.
-   *
-   * @since 0.3.0
    */
   default List<CertificateStatus> certificates() {
     return List.of();
@@ -163,7 +147,6 @@ public interface Monitoring {
    * @param contexts returns the current context; called before this method returns, and then every
    *     10 seconds on a thread that may block
    * @return a subscription to close to end the monitoring
-   * @since 0.3.0
    */
   default Subscription monitorCertificates(String use, Supplier<SSLContext> contexts) {
     return () -> {};
@@ -173,8 +156,6 @@ public interface Monitoring {
    * Returns the open configuration views on this member that reject their stored values, by {@link
    * io.replistore.api.config.ConfigView#prefix}. {@link Alarm#CONFIG_REJECTED} is raised while
    * there is one.
-   *
-   * @since 0.3.0
    */
   default Map<Bytes, ConfigRejection> rejectedConfigurations() {
     return Map.of();

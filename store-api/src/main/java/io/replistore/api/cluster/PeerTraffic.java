@@ -5,7 +5,6 @@ package io.replistore.api.cluster;
  *
  * @param sentBytes the bytes sent
  * @param receivedBytes the bytes received
- * @since 0.2.0
  */
 public record PeerTraffic(long sentBytes, long receivedBytes) {
   /** No traffic: the member has no peers, or they run in the same JVM. */

@@ -8,7 +8,6 @@ import java.util.Optional;
 /**
  * The former {@link DirectorySummary}, with the same components in the same order.
  *
- * @since 0.2.0
  * @deprecated use {@link DirectorySummary}
  */
 @Deprecated(since = "0.4.0")
@@ -21,11 +20,7 @@ public record Remains(
     long lastIndex,
     Revision revision,
     List<String> findings) {
-  /**
-   * Stores unmodifiable copies of the lists.
-   *
-   * @since 0.3.0
-   */
+  /** Stores unmodifiable copies of the lists. */
   public Remains {
     members = List.copyOf(members);
     findings = List.copyOf(findings);

@@ -12,10 +12,6 @@ public enum Role {
   LEARNER,
   /** The member has stopped itself after a failure, waits for a repair, or is closed. */
   STOPPED,
-  /**
-   * The store is a client: it holds no data, and sends its requests to a member.
-   *
-   * @since 0.4.0
-   */
+  /** The store is a client: it holds no data, and sends its requests to a member. */
   CLIENT
 }

@@ -20,7 +20,6 @@ import java.util.Optional;
  * @param awaitedMembers the members that are not known to be running the new release. While there
  *     are any, no time counts
  * @param pendingFeatures descriptions of the features that need the new format
- * @since 0.5.0
  */
 public record RollbackWindow(
     String release,

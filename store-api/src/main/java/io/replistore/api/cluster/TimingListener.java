@@ -13,8 +13,6 @@ import org.jspecify.annotations.Nullable;
  *   <li>Exceptions: logged and otherwise ignored.
  *   <li>Last call: there is no final notification.
  * </ul>
- *
- * @since 0.2.0
  */
 public interface TimingListener {
   /** The type of a request. Recipes make such requests too. */
@@ -54,11 +52,7 @@ public interface TimingListener {
     APPLY
   }
 
-  /**
-   * What an acquisition requests.
-   *
-   * @since 0.5.0
-   */
+  /** What an acquisition requests. */
   enum AcquisitionKind {
     /** An exclusive lock. */
     LOCK,
@@ -73,8 +67,6 @@ public interface TimingListener {
   /**
    * An event of a recipe on this instance. Closing a recipe, a session or the store is not a loss.
    * Later releases may add constants.
-   *
-   * @since 0.5.0
    */
   enum RecipeEvent {
     /** A session expired, was revoked, or could not be renewed in time. */
@@ -137,7 +129,6 @@ public interface TimingListener {
    *
    * @param name the name of the recipe. Names are unbounded, so do not use it as a metric tag
    * @return the listener to notify of the outcome: this one, or one for this acquisition alone
-   * @since 0.5.0
    */
   default TimingListener onAcquisitionBegun(AcquisitionKind kind, String name) {
     return this;
@@ -149,15 +140,10 @@ public interface TimingListener {
    * @param acquired whether the caller holds what it requested
    * @param failure why it failed; null if it succeeded, or if a try found the recipe busy
    * @param nanos the time from the call to its outcome, including the wait for other holders
-   * @since 0.5.0
    */
   default void onAcquisition(
       AcquisitionKind kind, boolean acquired, @Nullable Throwable failure, long nanos) {}
 
-  /**
-   * Called once for each event, even if its log line is suppressed.
-   *
-   * @since 0.5.0
-   */
+  /** Called once for each event, even if its log line is suppressed. */
   default void onRecipeEvent(RecipeEvent event) {}
 }

@@ -7,7 +7,6 @@ import io.replistore.api.error.InvalidArgumentException;
  * any of them may record a change.
  *
  * @param historyVersions how many versions the history keeps, each with the values that it replaced
- * @since 0.6.0
  */
 public record ConfigOptions(int historyVersions) {
   private static final int HISTORY_VERSIONS_MAX = 100;

@@ -44,8 +44,6 @@ public interface Candidacy extends AutoCloseable {
    * candidacy.withdraw().get(30, TimeUnit.SECONDS);
    * database.close(); // the leader's work has stopped
    * }</pre>
-   *
-   * @since 0.2.0
    */
   default CompletableFuture<Void> withdraw() {
     close();

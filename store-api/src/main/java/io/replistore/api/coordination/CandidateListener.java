@@ -53,7 +53,6 @@ public interface CandidateListener {
    *     permission. The candidate keeps retrying until it is closed, unless the store has failed.
    *     Joining again with an equal value and the same class of listener replaces a candidate that
    *     was denied
-   * @since 0.3.0
    */
   default void onJoinRejected(StoreException cause) {}
 }

@@ -55,8 +55,6 @@ public interface Claim extends Fenced, AutoCloseable {
    * forgiven, so it rises with every delivery, and can exceed {@link QueueOptions#deliveriesMax}. A
    * claim by 0.5.0 or 0.6.0 drops the forgiven ones. Claims by versions before 0.4.0 are not
    * counted.
-   *
-   * @since 0.4.0
    */
   default long deliveries() {
     throw new UnsupportedOperationException("this claim does not count deliveries");
@@ -65,8 +63,6 @@ public interface Claim extends Fenced, AutoCloseable {
   /**
    * Why the item is a dead letter. Empty for other items, and for a dead letter that 0.4.0 has
    * moved or claimed, or whose value left no space in the request.
-   *
-   * @since 0.5.0
    */
   default Optional<DeadLetter> deadLetter() {
     return Optional.empty();
@@ -86,7 +82,6 @@ public interface Claim extends Fenced, AutoCloseable {
    *     retry is safe
    * @throws IllegalStateException if the claim is not from {@link ItemQueue#deadLetters}, or {@link
    *     #complete} may have removed the item
-   * @since 0.5.0
    */
   default void redrive() {
     throw new UnsupportedOperationException("this claim cannot be redriven");
@@ -137,7 +132,6 @@ public interface Claim extends Fenced, AutoCloseable {
    *     milliseconds
    * @throws InvalidDurationException if {@code delay} is negative or too long; the claim is still
    *     held
-   * @since 0.4.0
    */
   default void release(Duration delay) {
     throw new UnsupportedOperationException("this claim cannot be released with a delay");
@@ -146,8 +140,6 @@ public interface Claim extends Fenced, AutoCloseable {
   /**
    * As {@link #release(Duration)}. If the item becomes a dead letter, it keeps {@code error} as its
    * {@link DeadLetter#error}.
-   *
-   * @since 0.5.0
    */
   default void release(Duration delay, String error) {
     release(delay);

@@ -115,11 +115,7 @@ public interface Coordination extends SessionRecipes {
     return config(Bytes.utf8(prefix), reader);
   }
 
-  /**
-   * As {@link #config(Bytes, ConfigReader)}, with options.
-   *
-   * @since 0.6.0
-   */
+  /** As {@link #config(Bytes, ConfigReader)}, with options. */
   default <T> ConfigView<T> config(
       Bytes prefix, ConfigReader<T> reader, UnaryOperator<ConfigOptions> options) {
     if (!options.apply(ConfigOptions.DEFAULT).equals(ConfigOptions.DEFAULT)) {
@@ -129,11 +125,7 @@ public interface Coordination extends SessionRecipes {
     return config(prefix, reader);
   }
 
-  /**
-   * As {@link #config(String, ConfigReader)}, with options.
-   *
-   * @since 0.6.0
-   */
+  /** As {@link #config(String, ConfigReader)}, with options. */
   default <T> ConfigView<T> config(
       String prefix, ConfigReader<T> reader, UnaryOperator<ConfigOptions> options) {
     return config(Bytes.utf8(prefix), reader, options);
@@ -151,28 +143,19 @@ public interface Coordination extends SessionRecipes {
    * @throws NoSpaceException if the store is full
    * @throws UnavailableException if the store cannot be reached, or the thread was interrupted
    * @throws IndeterminateException if it is not known whether the key was put
-   * @since 0.4.0
    */
   default EphemeralKey ephemeralKey(
       Bytes key, Bytes value, UnaryOperator<RegistrationOptions> options) {
     throw new UnsupportedOperationException(getClass().getName() + " has no ephemeral keys");
   }
 
-  /**
-   * As {@link #ephemeralKey(Bytes, Bytes, UnaryOperator)}, for UTF-8 strings.
-   *
-   * @since 0.4.0
-   */
+  /** As {@link #ephemeralKey(Bytes, Bytes, UnaryOperator)}, for UTF-8 strings. */
   default EphemeralKey ephemeralKey(
       String key, String value, UnaryOperator<RegistrationOptions> options) {
     return ephemeralKey(Bytes.utf8(key), Bytes.utf8(value), options);
   }
 
-  /**
-   * As {@link #ephemeralKey(String, String, UnaryOperator)}, with the default options.
-   *
-   * @since 0.4.0
-   */
+  /** As {@link #ephemeralKey(String, String, UnaryOperator)}, with the default options. */
   default EphemeralKey ephemeralKey(String key, String value) {
     return ephemeralKey(key, value, o -> o);
   }
@@ -216,20 +199,12 @@ public interface Coordination extends SessionRecipes {
   /** The sequence with that name; see {@link Sequence}. */
   Sequence sequence(String name, UnaryOperator<SequenceOptions> options);
 
-  /**
-   * Views and repairs of all recipes; see {@link Admin}.
-   *
-   * @since 0.5.0
-   */
+  /** Views and repairs of all recipes; see {@link Admin}. */
   default Admin admin() {
     return admin(o -> o);
   }
 
-  /**
-   * As {@link #admin()}, on behalf of a user.
-   *
-   * @since 0.5.0
-   */
+  /** As {@link #admin()}, on behalf of a user. */
   default Admin admin(UnaryOperator<AdminOptions> options) {
     throw new UnsupportedOperationException(getClass().getName() + " has no admin API");
   }

@@ -9,7 +9,6 @@ import java.time.Instant;
  * @param time when the item was moved, by the wall clock of the consumer that moved it
  * @param error why its last delivery failed, in at most {@link #ERROR_BYTES_MAX} bytes of UTF-8;
  *     empty if it was released without an error
- * @since 0.5.0
  */
 public record DeadLetter(long deliveries, Instant time, String error) {
   /** The maximum length of {@link #error}, in bytes. A longer error is truncated. */

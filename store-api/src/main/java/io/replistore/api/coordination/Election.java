@@ -57,8 +57,6 @@ public interface Election {
    * As {@link #join(Bytes, CandidateListener)}, with options. Set a {@linkplain
    * ElectionOptions#handOverTimeout hand-over timeout}, so that after a resignation or withdrawal
    * the next leader starts only when this one has stopped its work.
-   *
-   * @since 0.5.0
    */
   default Candidacy join(
       Bytes value, CandidateListener listener, UnaryOperator<ElectionOptions> options) {
@@ -68,8 +66,6 @@ public interface Election {
   /**
    * As {@link #join(Bytes, CandidateListener, UnaryOperator)}, for the UTF-8 encoding of {@code
    * value}.
-   *
-   * @since 0.5.0
    */
   default Candidacy join(
       String value, CandidateListener listener, UnaryOperator<ElectionOptions> options) {
@@ -79,8 +75,6 @@ public interface Election {
   /**
    * Starts a worker with a hand-over timeout of 30 seconds; see {@link #worker(LeaderHandler,
    * UnaryOperator)}.
-   *
-   * @since 0.6.0
    */
   default LeaderWorker worker(LeaderHandler handler) {
     return worker(handler, options -> options);
@@ -95,7 +89,6 @@ public interface Election {
    * @throws NotPermittedException if the store is read-only
    * @throws HoldLostException if the session has already ended
    * @throws StoreClosedException if the store is closed
-   * @since 0.6.0
    */
   default LeaderWorker worker(LeaderHandler handler, UnaryOperator<ElectionOptions> options) {
     throw new UnsupportedOperationException("this election has no workers");

@@ -14,7 +14,6 @@ import java.time.Duration;
  *     {@link CandidateListener#onRevoked} finishes its work. Afterwards its guard is false, and the
  *     next leader starts. With zero there is no hand-over: the leadership is released first. The
  *     option of the departing leader applies, and a lost session has no hand-over
- * @since 0.5.0
  */
 public record ElectionOptions(Duration handOverTimeout) {
   /** No hand-over. */

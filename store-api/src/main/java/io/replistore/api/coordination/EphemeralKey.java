@@ -18,8 +18,6 @@ import io.replistore.api.registry.RegistrationListener;
  *
  * <p>Thread-safe. An ephemeral key is not garbage collected while it is open: close it, or the
  * store.
- *
- * @since 0.4.0
  */
 public interface EphemeralKey extends AutoCloseable {
   /** The key, without the prefix of its namespace. */

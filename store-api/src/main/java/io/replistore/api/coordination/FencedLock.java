@@ -90,18 +90,12 @@ public interface FencedLock {
    * stays incomplete. Using the future within a minute repeats the request; afterwards it is
    * cancelled. This does not cover a lock that one stage hands to the next, so prefer {@link
    * #withLockAsync}.
-   *
-   * @since 0.4.0
    */
   default CompletableFuture<HeldLock> lockAsync(Duration timeout) {
     throw new UnsupportedOperationException("this lock has no asynchronous API");
   }
 
-  /**
-   * Like {@link #tryLock}, without blocking; see {@link #lockAsync}.
-   *
-   * @since 0.4.0
-   */
+  /** Like {@link #tryLock}, without blocking; see {@link #lockAsync}. */
   default CompletableFuture<Optional<HeldLock>> tryLockAsync() {
     throw new UnsupportedOperationException("this lock has no asynchronous API");
   }
@@ -118,7 +112,6 @@ public interface FencedLock {
    *
    * @param timeout limits the wait for the lock, not the work
    * @param work called on a callback thread of the store
-   * @since 0.5.0
    */
   default <T extends @Nullable Object> CompletableFuture<T> withLockAsync(
       Duration timeout, Function<? super HeldLock, ? extends CompletionStage<T>> work) {

@@ -67,11 +67,7 @@ public interface FencedSemaphore {
    */
   Optional<HeldPermits> tryAcquire(int permits);
 
-  /**
-   * Waits for one permit; see {@link #acquireAsync(int, Duration)}.
-   *
-   * @since 0.4.0
-   */
+  /** Waits for one permit; see {@link #acquireAsync(int, Duration)}. */
   default CompletableFuture<HeldPermits> acquireAsync(Duration timeout) {
     return acquireAsync(1, timeout);
   }
@@ -79,36 +75,22 @@ public interface FencedSemaphore {
   /**
    * Like {@link #acquire(int, Duration)}, but no thread waits. Cancellation works as for {@link
    * FencedLock#lockAsync}.
-   *
-   * @since 0.4.0
    */
   default CompletableFuture<HeldPermits> acquireAsync(int permits, Duration timeout) {
     throw new UnsupportedOperationException("this semaphore has no asynchronous API");
   }
 
-  /**
-   * Tries to acquire one permit; see {@link #tryAcquireAsync(int)}.
-   *
-   * @since 0.4.0
-   */
+  /** Tries to acquire one permit; see {@link #tryAcquireAsync(int)}. */
   default CompletableFuture<Optional<HeldPermits>> tryAcquireAsync() {
     return tryAcquireAsync(1);
   }
 
-  /**
-   * Like {@link #tryAcquire(int)}, without blocking; see {@link FencedLock#lockAsync}.
-   *
-   * @since 0.4.0
-   */
+  /** Like {@link #tryAcquire(int)}, without blocking; see {@link FencedLock#lockAsync}. */
   default CompletableFuture<Optional<HeldPermits>> tryAcquireAsync(int permits) {
     throw new UnsupportedOperationException("this semaphore has no asynchronous API");
   }
 
-  /**
-   * Runs {@code work} with one permit; see {@link #withPermitsAsync(int, Duration, Function)}.
-   *
-   * @since 0.5.0
-   */
+  /** Runs {@code work} with one permit; see {@link #withPermitsAsync(int, Duration, Function)}. */
   default <T extends @Nullable Object> CompletableFuture<T> withPermitsAsync(
       Duration timeout, Function<? super HeldPermits, ? extends CompletionStage<T>> work) {
     return withPermitsAsync(1, timeout, work);
@@ -117,8 +99,6 @@ public interface FencedSemaphore {
   /**
    * Acquires permits like {@link #acquireAsync(int, Duration)}, calls {@code work}, and always
    * releases them, as {@link FencedLock#withLockAsync} does.
-   *
-   * @since 0.5.0
    */
   default <T extends @Nullable Object> CompletableFuture<T> withPermitsAsync(
       int permits,

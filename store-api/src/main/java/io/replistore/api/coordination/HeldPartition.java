@@ -8,8 +8,6 @@ package io.replistore.api.coordination;
  * <pre>{@code
  * store.txn().when(held.guard()).then(Op.put("/offsets/" + held.number(), offset)).commit();
  * }</pre>
- *
- * @since 0.4.0
  */
 public interface HeldPartition extends Fenced {
   /** The name of the group. */

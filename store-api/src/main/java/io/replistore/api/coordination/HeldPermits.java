@@ -21,11 +21,7 @@ public interface HeldPermits extends Fenced, AutoCloseable {
   @Override
   void close();
 
-  /**
-   * Releases all the permits; the contract of {@link HeldLock#closeAsync} applies.
-   *
-   * @since 0.4.0
-   */
+  /** Releases all the permits; the contract of {@link HeldLock#closeAsync} applies. */
   default CompletableFuture<Void> closeAsync() {
     throw new UnsupportedOperationException("this semaphore has no asynchronous API");
   }

@@ -59,11 +59,7 @@ public interface ItemQueue {
    */
   QueueConsumer consumer();
 
-  /**
-   * Starts a worker with the default options, which the caller must close.
-   *
-   * @since 0.5.0
-   */
+  /** Starts a worker with the default options, which the caller must close. */
   default QueueWorker worker(QueueHandler handler) {
     return worker(handler, options -> options);
   }
@@ -71,8 +67,6 @@ public interface ItemQueue {
   /**
    * Starts a worker, which the caller must close. Does not wait for the store. The worker uses the
    * same session as a {@link #consumer}, and completes one item and claims the next in one write.
-   *
-   * @since 0.5.0
    */
   default QueueWorker worker(QueueHandler handler, UnaryOperator<WorkerOptions> options) {
     throw new UnsupportedOperationException("this queue has no workers");
@@ -87,8 +81,6 @@ public interface ItemQueue {
    * this queue. Its items do not count towards this queue's size. They keep their value, but get a
    * new {@link Claim#added} revision and delivery count. {@link Claim#deadLetter} has the reason,
    * and {@link Claim#redrive} returns one to this queue.
-   *
-   * @since 0.4.0
    */
   default SharedQueue deadLetters() {
     throw new UnsupportedOperationException("this queue has no dead-letter queue");

@@ -1,10 +1,6 @@
 package io.replistore.api.coordination;
 
-/**
- * The work of a {@link ScheduledJob}.
- *
- * @since 0.6.0
- */
+/** The work of a {@link ScheduledJob}. */
 @FunctionalInterface
 public interface JobHandler {
   /**

@@ -16,7 +16,6 @@ import java.time.Duration;
  * @param runTimeout how long one call may take. The call is then interrupted and not repeated, and
  *     another instance takes the job over. Zero sets no limit
  * @param drainTimeout how long {@link ScheduledJob#close} waits for a run before it interrupts it
- * @since 0.6.0
  */
 public record JobOptions(
     int partitions, Duration catchUp, Duration runTimeout, Duration drainTimeout) {

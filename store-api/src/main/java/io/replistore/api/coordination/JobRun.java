@@ -5,8 +5,6 @@ import java.time.Instant;
 /**
  * One call of a {@link JobHandler}. Its guard holds while this instance owns the job, or the job's
  * partition; see {@link Fenced}.
- *
- * @since 0.6.0
  */
 public interface JobRun extends Fenced {
   /**

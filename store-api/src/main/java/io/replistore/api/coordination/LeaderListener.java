@@ -30,7 +30,6 @@ public interface LeaderListener {
    *
    * @param failure the cause, for example that the store was closed or has failed; null if the
    *     subscription was closed
-   * @since 0.2.0
    */
   default void onClosed(@Nullable StoreException failure) {}
 }

@@ -25,8 +25,6 @@ package io.replistore.api.coordination;
  * <p><b>Lifetime.</b> The worker campaigns until it is closed, its store is closed, or the {@link
  * Session} from which the election was obtained ends. The loss of the default session is not final,
  * because the store opens a new one.
- *
- * @since 0.6.0
  */
 public interface LeaderWorker extends AutoCloseable {
   /**

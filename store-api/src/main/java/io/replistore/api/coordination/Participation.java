@@ -3,11 +3,7 @@ package io.replistore.api.coordination;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * A participant of a {@link PartitionGroup}.
- *
- * @since 0.4.0
- */
+/** A participant of a {@link PartitionGroup}. */
 public interface Participation extends AutoCloseable {
   /**
    * The partitions that are assigned to this participant and not being handed over, in ascending

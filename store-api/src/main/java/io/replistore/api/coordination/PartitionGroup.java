@@ -38,8 +38,6 @@ import java.util.zip.CRC32C;
  * <pre>{@code
  * Participation me = store.coordination().partitions("outbox", 64).join("node-a", listener);
  * }</pre>
- *
- * @since 0.4.0
  */
 public interface PartitionGroup {
   /** The largest number of partitions. */

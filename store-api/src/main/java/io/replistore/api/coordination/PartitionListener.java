@@ -16,8 +16,6 @@ import java.util.concurrent.CompletionStage;
  *       waits for this one.
  *   <li>Exceptions: logged. See the methods for their effect.
  * </ul>
- *
- * @since 0.4.0
  */
 public interface PartitionListener {
   /**

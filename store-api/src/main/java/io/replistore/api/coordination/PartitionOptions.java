@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
  * @param handOverTimeout how long a revoked partition stays held while its listener finishes.
  *     Afterwards its guard is false, and the next owner starts
  * @param identity see {@link #identity(String)}; null for none
- * @since 0.4.0
  */
 public record PartitionOptions(Duration handOverTimeout, @Nullable String identity) {
   /** A hand-over timeout of 30 seconds, and no identity. */
@@ -22,7 +21,6 @@ public record PartitionOptions(Duration handOverTimeout, @Nullable String identi
    *
    * @throws InvalidArgumentException unless the timeout is positive and at most 24 hours, or if the
    *     identity is empty
-   * @since 0.5.0
    */
   public PartitionOptions {
     if (handOverTimeout.compareTo(Duration.ZERO) <= 0
@@ -52,8 +50,6 @@ public record PartitionOptions(Duration handOverTimeout, @Nullable String identi
    *
    * <p>If the earlier participant is alive, it hands its partitions over, logs a warning, and joins
    * again with a share of its own.
-   *
-   * @since 0.5.0
    */
   public PartitionOptions identity(String name) {
     return new PartitionOptions(handOverTimeout, Objects.requireNonNull(name, "identity"));

@@ -7,6 +7,5 @@ import io.replistore.api.Bytes;
  *
  * @param value the value with which the owner has joined
  * @param token the owner's fencing token for this partition
- * @since 0.4.0
  */
 public record PartitionOwner(Bytes value, FencingToken token) {}

@@ -8,8 +8,6 @@ import org.jspecify.annotations.Nullable;
  * Is notified when the owners in a {@link PartitionGroup} change. Intermediate states may be
  * skipped, but never the latest. Threads, blocking and exceptions are as for {@link
  * io.replistore.api.view.ViewListener}.
- *
- * @since 0.4.0
  */
 @FunctionalInterface
 public interface PartitionOwnersListener {

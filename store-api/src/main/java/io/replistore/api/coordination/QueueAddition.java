@@ -26,7 +26,6 @@ import java.util.List;
  *     and, with a {@code sizeMax}, if the queue may have filled up meanwhile: retry with a new
  *     addition
  * @param operations the operations that add the item
- * @since 0.5.0
  */
 public record QueueAddition(List<Compare> guard, List<Op> operations) {
   /** Copies the lists. */

@@ -1,10 +1,6 @@
 package io.replistore.api.coordination;
 
-/**
- * Processes the items of a {@link QueueWorker}.
- *
- * @since 0.5.0
- */
+/** Processes the items of a {@link QueueWorker}. */
 @FunctionalInterface
 public interface QueueHandler {
   /**

@@ -31,7 +31,6 @@ public record QueueOptions(long sizeMax, long deliveriesMax) {
    * Validates the options.
    *
    * @throws InvalidArgumentException if a limit is not positive
-   * @since 0.4.0
    */
   public QueueOptions {
     if (sizeMax < 1) {
@@ -62,7 +61,6 @@ public record QueueOptions(long sizeMax, long deliveriesMax) {
    * completion.
    *
    * @throws InvalidArgumentException if {@code deliveries} is not positive
-   * @since 0.4.0
    */
   public QueueOptions deliveriesMax(long deliveries) {
     return new QueueOptions(sizeMax, deliveries);

@@ -70,8 +70,6 @@ package io.replistore.api.coordination;
  * <p><b>Manual clock.</b> A worker keeps its threads in a store with a manual clock. The backoff
  * and the item timeout follow that clock. A call that advances the clock past the timeout first
  * gives a running handler up to 2 seconds of real time.
- *
- * @since 0.5.0
  */
 public interface QueueWorker extends AutoCloseable {
   /**

@@ -47,8 +47,6 @@ import org.jspecify.annotations.Nullable;
  * if that is longer, only shifts the run. After a larger step back, the job continues by the new
  * clock, so due times can repeat. A large step forward counts as an outage. After a crash, a
  * frequent job that does not record every run tolerates only as much skew as the failover takes.
- *
- * @since 0.6.0
  */
 public final class Schedule {
   private static final Duration INTERVAL_MIN = Duration.ofMillis(1);

@@ -70,8 +70,6 @@ package io.replistore.api.coordination;
  *   <li>If it cannot be deleted, the next owner may also repeat all ticks since a recorded
  *       hand-over of the last 5 minutes.
  * </ul>
- *
- * @since 0.6.0
  */
 public interface ScheduledJob extends AutoCloseable {
   /**

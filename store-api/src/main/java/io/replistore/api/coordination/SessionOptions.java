@@ -23,11 +23,7 @@ public record SessionOptions(Duration ttl, Duration safetyMargin) {
    */
   public static final SessionOptions DEFAULT = new SessionOptions(Duration.ofSeconds(15));
 
-  /**
-   * Checks that no component is null.
-   *
-   * @since 0.5.0
-   */
+  /** Checks that no component is null. */
   public SessionOptions {
     Objects.requireNonNull(ttl, "ttl");
     Objects.requireNonNull(safetyMargin, "safetyMargin");
@@ -57,8 +53,6 @@ public record SessionOptions(Duration ttl, Duration safetyMargin) {
    *
    * <p>Allow for the time to stop, the longest process pause, and clock drift: a clock that is 1 %
    * slower than the leader's uses 1 % of the TTL. Ephemeral keys and registrations have no margin.
-   *
-   * @since 0.5.0
    */
   public SessionOptions safetyMargin(Duration margin) {
     return new SessionOptions(ttl, margin);

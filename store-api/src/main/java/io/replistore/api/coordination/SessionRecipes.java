@@ -7,8 +7,6 @@ import java.util.function.UnaryOperator;
  * The recipes that depend on a session: a process holds a resource, or participates, only as long
  * as the session exists. The recipes of {@link Coordination} use the default session, and those of
  * a {@link Session} use that session.
- *
- * @since 0.2.0
  */
 public interface SessionRecipes {
   /**
@@ -48,7 +46,6 @@ public interface SessionRecipes {
    * @param count the number of partitions; must be the same for all participants
    * @throws InvalidArgumentException if {@code name} is empty, or {@code count} is not from 1 to
    *     {@link PartitionGroup#COUNT_MAX}
-   * @since 0.4.0
    */
   default PartitionGroup partitions(String name, int count) {
     throw new UnsupportedOperationException(getClass().getName() + " has no partition groups");
@@ -57,8 +54,6 @@ public interface SessionRecipes {
   /**
    * Schedules a job with the default options; see {@link #schedule(String, Schedule, JobHandler,
    * UnaryOperator)}.
-   *
-   * @since 0.6.0
    */
   default ScheduledJob schedule(String name, Schedule schedule, JobHandler handler) {
     return schedule(name, schedule, handler, o -> o);
@@ -74,7 +69,6 @@ public interface SessionRecipes {
    * @throws io.replistore.api.error.NotPermittedException if the store is read-only
    * @throws io.replistore.api.error.HoldLostException if the session has already ended
    * @throws io.replistore.api.error.StoreClosedException if the store is closed
-   * @since 0.6.0
    */
   default ScheduledJob schedule(
       String name, Schedule schedule, JobHandler handler, UnaryOperator<JobOptions> options) {

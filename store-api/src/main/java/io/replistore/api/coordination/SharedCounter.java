@@ -104,11 +104,7 @@ public interface SharedCounter {
    */
   CounterSwap compareAndSet(CounterValue expected, long update);
 
-  /**
-   * Like {@link #get}, without blocking.
-   *
-   * @since 0.4.0
-   */
+  /** Like {@link #get}, without blocking. */
   default CompletableFuture<CounterValue> getAsync() {
     throw new UnsupportedOperationException("this counter has no asynchronous API");
   }
@@ -116,45 +112,27 @@ public interface SharedCounter {
   /**
    * Like {@link #addAndGet}, without blocking. Cancelling the future does not withdraw the
    * addition.
-   *
-   * @since 0.4.0
    */
   default CompletableFuture<CounterValue> addAndGetAsync(long delta) {
     throw new UnsupportedOperationException("this counter has no asynchronous API");
   }
 
-  /**
-   * Adds one; see {@link #addAndGetAsync}.
-   *
-   * @since 0.4.0
-   */
+  /** Adds one; see {@link #addAndGetAsync}. */
   default CompletableFuture<CounterValue> incrementAndGetAsync() {
     return addAndGetAsync(1);
   }
 
-  /**
-   * Subtracts one; see {@link #addAndGetAsync}.
-   *
-   * @since 0.4.0
-   */
+  /** Subtracts one; see {@link #addAndGetAsync}. */
   default CompletableFuture<CounterValue> decrementAndGetAsync() {
     return addAndGetAsync(-1);
   }
 
-  /**
-   * Like {@link #compareAndSet(long, long)}, without blocking.
-   *
-   * @since 0.4.0
-   */
+  /** Like {@link #compareAndSet(long, long)}, without blocking. */
   default CompletableFuture<CounterSwap> compareAndSetAsync(long expected, long update) {
     throw new UnsupportedOperationException("this counter has no asynchronous API");
   }
 
-  /**
-   * Like {@link #compareAndSet(CounterValue, long)}, without blocking.
-   *
-   * @since 0.4.0
-   */
+  /** Like {@link #compareAndSet(CounterValue, long)}, without blocking. */
   default CompletableFuture<CounterSwap> compareAndSetAsync(CounterValue expected, long update) {
     throw new UnsupportedOperationException("this counter has no asynchronous API");
   }

@@ -50,17 +50,12 @@ public interface SharedDelayQueue extends ItemQueue {
    * QueueOptions#sizeMax}, this reads from the store. The delay counts from this call.
    *
    * @throws QueueFullException if the queue is full
-   * @since 0.5.0
    */
   default QueueAddition addition(Bytes value, Duration delay) {
     throw new UnsupportedOperationException("this queue cannot add items in a transaction");
   }
 
-  /**
-   * As {@link #addition(Bytes, Duration)}, for the UTF-8 encoding of {@code value}.
-   *
-   * @since 0.5.0
-   */
+  /** As {@link #addition(Bytes, Duration)}, for the UTF-8 encoding of {@code value}. */
   default QueueAddition addition(String value, Duration delay) {
     return addition(Bytes.utf8(value), delay);
   }

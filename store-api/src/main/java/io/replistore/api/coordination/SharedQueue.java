@@ -43,17 +43,12 @@ public interface SharedQueue extends ItemQueue {
    * QueueOptions#sizeMax}, this reads from the store.
    *
    * @throws QueueFullException if the queue is full
-   * @since 0.5.0
    */
   default QueueAddition addition(Bytes value) {
     throw new UnsupportedOperationException("this queue cannot add items in a transaction");
   }
 
-  /**
-   * As {@link #addition(Bytes)}, for the UTF-8 encoding of {@code value}.
-   *
-   * @since 0.5.0
-   */
+  /** As {@link #addition(Bytes)}, for the UTF-8 encoding of {@code value}. */
   default QueueAddition addition(String value) {
     return addition(Bytes.utf8(value));
   }

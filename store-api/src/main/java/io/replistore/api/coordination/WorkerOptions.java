@@ -18,7 +18,6 @@ import java.util.function.Predicate;
  * @param drainTimeout how long {@link QueueWorker#close} waits for running handlers; may be zero
  * @param outage which exceptions mean an {@linkplain #outage(Predicate) outage}; empty if the
  *     application does not say. Since 0.7.0
- * @since 0.5.0
  */
 public record WorkerOptions(
     int concurrency,
@@ -106,7 +105,6 @@ public record WorkerOptions(
    * @param isOutage is tested with the exception and each of its causes, until one matches. For a
    *     handler that exceeds its {@link #itemTimeout()}, it is tested with a {@link
    *     java.util.concurrent.TimeoutException}. It must not block
-   * @since 0.7.0
    */
   public WorkerOptions outage(Predicate<Throwable> isOutage) {
     return new WorkerOptions(

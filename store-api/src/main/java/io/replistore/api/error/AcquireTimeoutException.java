@@ -32,7 +32,6 @@ public final class AcquireTimeoutException extends UnavailableException {
    *
    * @param name what was requested, such as {@code lock jobs/nightly}
    * @param holder the lease of a session that held it; empty if it had just become free
-   * @since 0.2.0
    */
   public AcquireTimeoutException(Duration timeout, String name, Optional<LeaseId> holder) {
     this(
@@ -47,7 +46,6 @@ public final class AcquireTimeoutException extends UnavailableException {
    * Reports an acquisition that did not succeed within {@code timeout}, naming the oldest holder.
    *
    * @param instance the name of the holder's member or client; empty if it is not known
-   * @since 0.5.0
    */
   public AcquireTimeoutException(
       Duration timeout, String name, LeaseId holder, String instance, FencingToken token) {
@@ -97,8 +95,6 @@ public final class AcquireTimeoutException extends UnavailableException {
 
   /**
    * Returns what was requested, such as {@code lock jobs/nightly}; empty if it was not specified.
-   *
-   * @since 0.2.0
    */
   public Optional<String> name() {
     return Optional.ofNullable(name);
@@ -107,8 +103,6 @@ public final class AcquireTimeoutException extends UnavailableException {
   /**
    * Returns the lease of the session that held the lock or semaphore when the timeout expired;
    * compare it with {@link io.replistore.api.coordination.Session#lease}. Not serialized.
-   *
-   * @since 0.2.0
    */
   public Optional<LeaseId> holder() {
     return Optional.ofNullable(holder);

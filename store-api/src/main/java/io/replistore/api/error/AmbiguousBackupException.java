@@ -9,8 +9,6 @@ import java.util.List;
  * A backup target holds the backups of several clusters with the same name, and none is the
  * successor of all others. Typically, an empty cluster was bootstrapped after a total loss. Nothing
  * was changed. Choose one of the {@link #clusters()} with {@code BackupArchive.clusterId}.
- *
- * @since 0.3.0
  */
 public final class AmbiguousBackupException extends RequestException {
   private static final long serialVersionUID = 1L;

@@ -5,8 +5,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * A backup could not be written, for example because the target disk is full. The store itself is
  * healthy, and an existing backup at the target is left intact.
- *
- * @since 0.2.0
  */
 public final class BackupFailedException extends UnavailableException {
   private static final long serialVersionUID = 1L;

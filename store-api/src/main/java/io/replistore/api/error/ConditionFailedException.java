@@ -1,10 +1,6 @@
 package io.replistore.api.error;
 
-/**
- * The {@link io.replistore.api.WriteCondition} of a write did not hold. Nothing was written.
- *
- * @since 0.3.0
- */
+/** The {@link io.replistore.api.WriteCondition} of a write did not hold. Nothing was written. */
 public final class ConditionFailedException extends RequestException {
   private static final long serialVersionUID = 1L;
 

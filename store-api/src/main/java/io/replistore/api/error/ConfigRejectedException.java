@@ -19,7 +19,6 @@ public final class ConfigRejectedException extends RequestException {
    * Reports that the reader rejected {@code subject} by throwing {@code cause}.
    *
    * @param subject a description for the message, such as {@code the configuration under /flags/}
-   * @since 0.5.0
    */
   public ConfigRejectedException(String subject, Throwable cause) {
     this(subject, cause, UnaryOperator.identity());

@@ -19,7 +19,6 @@ public final class ConflictException extends UnavailableException {
    * Reports that all {@code attempts} to write {@code subject} conflicted.
    *
    * @param subject a description for the message, such as {@code the configuration under /flags/}
-   * @since 0.5.0
    */
   public ConflictException(String subject, int attempts) {
     this(attempts, "a concurrent write to " + subject);

@@ -19,7 +19,6 @@ public final class ContendedException extends UnavailableException {
    * Reports that all {@code attempts} to write {@code subject} conflicted.
    *
    * @param subject a description for the message, such as {@code counter "visits"}
-   * @since 0.5.0
    */
   public ContendedException(String subject, int attempts) {
     super(

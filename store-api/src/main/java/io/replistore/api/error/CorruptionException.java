@@ -28,19 +28,13 @@ public sealed class CorruptionException extends StoreException permits DataLostE
     this.hasRemedy = remedy != null;
   }
 
-  /**
-   * Returns what is damaged: the message without the remedy.
-   *
-   * @since 0.3.0
-   */
+  /** Returns what is damaged: the message without the remedy. */
   public String finding() {
     return finding;
   }
 
   /**
    * Returns this failure with {@code remedy} at the end of its message, unless it already has one.
-   *
-   * @since 0.3.0
    */
   public CorruptionException withRemedy(String remedy) {
     return hasRemedy ? this : new CorruptionException(finding, remedy, getCause());

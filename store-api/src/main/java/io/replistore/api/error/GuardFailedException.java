@@ -13,7 +13,6 @@ public final class GuardFailedException extends RequestException {
    * Reports a failed condition of a write to {@code subject}.
    *
    * @param subject a description for the message, such as {@code the configuration under /flags/}
-   * @since 0.5.0
    */
   public GuardFailedException(String subject) {
     super("a condition of the write to " + subject + " does not hold; nothing was changed");
@@ -23,7 +22,6 @@ public final class GuardFailedException extends RequestException {
    * Reports a failed condition, and what to do about it.
    *
    * @param reason what differs from the caller's expectation
-   * @since 0.6.0
    */
   public GuardFailedException(String reason, String remedy) {
     super(reason + "; nothing was changed; " + remedy);

@@ -23,7 +23,6 @@ public sealed class HoldLostException extends UnavailableException permits Sessi
    * Reports the loss of a hold, and what to do about it.
    *
    * @param hold what was held, such as {@code the leadership of election "reports"}
-   * @since 0.5.0
    */
   public HoldLostException(LossReason reason, String hold, String remedy) {
     this(
@@ -31,11 +30,7 @@ public sealed class HoldLostException extends UnavailableException permits Sessi
         reason);
   }
 
-  /**
-   * Reports that this instance does not lead {@code election}, with {@link LossReason#DELETED}.
-   *
-   * @since 0.5.0
-   */
+  /** Reports that this instance does not lead {@code election}, with {@link LossReason#DELETED}. */
   public static HoldLostException notLeading(String election, String remedy) {
     return new HoldLostException(
         "this instance does not lead election "

@@ -46,11 +46,7 @@ public final class IndeterminateException extends StoreException {
     this(reason, appliedAt, null);
   }
 
-  /**
-   * Works like {@link #IndeterminateException(String, Revision)}, with a cause.
-   *
-   * @since 0.2.0
-   */
+  /** Works like {@link #IndeterminateException(String, Revision)}, with a cause. */
   public IndeterminateException(String reason, Revision appliedAt, @Nullable Throwable cause) {
     super(reason + "; revision " + appliedAt, cause);
     this.appliedAt = appliedAt;

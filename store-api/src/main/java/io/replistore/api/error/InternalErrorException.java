@@ -7,8 +7,6 @@ import org.jspecify.annotations.Nullable;
  * data and does not repair itself. If it happened on one of the store's threads, the store has
  * stopped itself, as {@link io.replistore.api.ReplicatedStore#status()} reports, and the other
  * members continue. Reopen the store on the same directory, and report the stack trace.
- *
- * @since 0.6.0
  */
 public final class InternalErrorException extends StorageException {
   private static final long serialVersionUID = 1L;

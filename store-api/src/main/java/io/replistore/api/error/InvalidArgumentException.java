@@ -20,11 +20,7 @@ public final class InvalidArgumentException extends RequestException {
     this(name, actual, actual, requirement);
   }
 
-  /**
-   * Reports an invalid duration. {@link #actual} returns it in ISO-8601 format.
-   *
-   * @since 0.5.0
-   */
+  /** Reports an invalid duration. {@link #actual} returns it in ISO-8601 format. */
   public static InvalidArgumentException ofDuration(
       String name, Duration actual, String requirement) {
     return new InvalidArgumentException(

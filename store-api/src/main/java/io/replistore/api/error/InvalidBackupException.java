@@ -2,11 +2,7 @@ package io.replistore.api.error;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * A backup cannot be used. Nothing was changed.
- *
- * @since 0.2.0
- */
+/** A backup cannot be used. Nothing was changed. */
 public final class InvalidBackupException extends RequestException {
   private static final long serialVersionUID = 1L;
 
@@ -23,11 +19,7 @@ public final class InvalidBackupException extends RequestException {
     CHANGED("was changed after it was written"),
     /** The backup was written by a newer release, in a format that this release cannot read. */
     NEWER("was written by a newer release"),
-    /**
-     * A file that is needed to assemble the backup is missing from the backup target.
-     *
-     * @since 0.3.0
-     */
+    /** A file that is needed to assemble the backup is missing from the backup target. */
     INCOMPLETE("is incomplete");
 
     private final String text;

@@ -19,11 +19,7 @@ public final class InvalidConfigException extends RequestException {
     this(option, value, value, reason);
   }
 
-  /**
-   * Reports an invalid duration. {@link #value} returns it in ISO-8601 format.
-   *
-   * @since 0.5.0
-   */
+  /** Reports an invalid duration. {@link #value} returns it in ISO-8601 format. */
   public static InvalidConfigException ofDuration(String option, Duration value, String reason) {
     return new InvalidConfigException(
         option, value.toString(), MessageText.duration(value), reason);

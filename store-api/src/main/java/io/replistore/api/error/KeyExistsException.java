@@ -5,8 +5,6 @@ import io.replistore.api.Bytes;
 /**
  * An ephemeral key could not be created, because the key exists. Nothing was changed. The key may
  * still belong to a process that has just died; it is deleted when that process's lease expires.
- *
- * @since 0.4.0
  */
 public final class KeyExistsException extends RequestException {
   private static final long serialVersionUID = 1L;

@@ -17,7 +17,6 @@ public final class LimitExceededException extends RequestException {
    * Reports that {@code subject} exceeds {@code limit}.
    *
    * @param subject a description for the message, such as {@code the value of key "/orders/42"}
-   * @since 0.5.0
    */
   public LimitExceededException(String subject, String limit, long actual, long maximum) {
     super(

@@ -8,8 +8,6 @@ import java.util.TreeSet;
  * Bootstrapping a new cluster from the data of one member was rejected, because other members still
  * have that data, or may have it. Nothing was changed. The message lists the members that
  * responded, and what to do instead.
- *
- * @since 0.2.0
  */
 public final class MajorityAliveException extends RequestException {
   private static final long serialVersionUID = 1L;

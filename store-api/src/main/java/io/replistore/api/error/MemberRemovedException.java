@@ -23,11 +23,7 @@ public final class MemberRemovedException extends RequestException {
     this(member, "the member was removed from the cluster, and a new one needs another name");
   }
 
-  /**
-   * Reports that {@code member} was removed, with a more specific {@code reason}.
-   *
-   * @since 0.2.0
-   */
+  /** Reports that {@code member} was removed, with a more specific {@code reason}. */
   public MemberRemovedException(MemberId member, String reason) {
     super(reason + ": " + member);
     this.member = member;

@@ -8,8 +8,6 @@ import org.jspecify.annotations.Nullable;
  * the other members continue. Give the JVM more memory, and reopen the store: {@code -Xmx} sets its
  * heap, and {@code -XX:MaxDirectMemorySize} its direct memory. docs/reference/sizing.md lists how
  * much the store needs.
- *
- * @since 0.2.0
  */
 public final class MemoryExhaustedException extends StorageException {
   private static final long serialVersionUID = 1L;

@@ -14,20 +14,12 @@ public final class NoLeaderException extends UnavailableException {
     super("no leader is known");
   }
 
-  /**
-   * Reports that no leader is known, and why.
-   *
-   * @since 0.2.0
-   */
+  /** Reports that no leader is known, and why. */
   public NoLeaderException(String reason) {
     super("no leader is known: " + reason);
   }
 
-  /**
-   * Reports that no leader is known, because of a failure such as that of a connection.
-   *
-   * @since 0.4.0
-   */
+  /** Reports that no leader is known, because of a failure such as that of a connection. */
   public NoLeaderException(String reason, @Nullable Throwable cause) {
     this("no leader is known: ", reason, cause);
   }
@@ -36,11 +28,7 @@ public final class NoLeaderException extends UnavailableException {
     super(summary + reason, cause);
   }
 
-  /**
-   * Reports that a client cannot use any endpoint, although the cluster may have a leader.
-   *
-   * @since 0.5.0
-   */
+  /** Reports that a client cannot use any endpoint, although the cluster may have a leader. */
   public static NoLeaderException notConnected(String reason, @Nullable Throwable cause) {
     return new NoLeaderException("cannot connect to the cluster: ", reason, cause);
   }

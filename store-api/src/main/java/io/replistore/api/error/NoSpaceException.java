@@ -24,11 +24,7 @@ public final class NoSpaceException extends UnavailableException {
         quotaBytes);
   }
 
-  /**
-   * Reports that something other than the data has reached its limit of {@code quotaBytes}.
-   *
-   * @since 0.5.0
-   */
+  /** Reports that something other than the data has reached its limit of {@code quotaBytes}. */
   public NoSpaceException(String message, long usedBytes, long quotaBytes) {
     super(message);
     this.usedBytes = usedBytes;

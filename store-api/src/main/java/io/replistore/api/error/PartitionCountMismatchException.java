@@ -2,11 +2,7 @@ package io.replistore.api.error;
 
 import io.replistore.api.internal.MessageText;
 
-/**
- * The partition group is in use with another number of partitions.
- *
- * @since 0.4.0
- */
+/** The partition group is in use with another number of partitions. */
 public final class PartitionCountMismatchException extends RequestException {
   private static final long serialVersionUID = 1L;
 

@@ -20,7 +20,6 @@ public final class PermitsMismatchException extends RequestException {
    * Reports that {@code subject} has another number of permits than the caller specified.
    *
    * @param subject a description for the message, such as {@code semaphore "exports"}
-   * @since 0.5.0
    */
   public PermitsMismatchException(String subject, String requested, String stored) {
     super(

@@ -18,7 +18,6 @@ public final class QueueFullException extends UnavailableException {
    * Reports that {@code subject} has at least {@code sizeMax} items.
    *
    * @param subject a description for the message, such as {@code queue "mails"}
-   * @since 0.5.0
    */
   public QueueFullException(String subject, long sizeMax) {
     super(

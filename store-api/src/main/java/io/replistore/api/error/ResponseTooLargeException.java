@@ -4,8 +4,6 @@ package io.replistore.api.error;
  * The response would be larger than {@link io.replistore.api.StoreLimits#responseBytesMax()}.
  * Nothing was changed. Request less: paginate with {@code limit}, read keys only, read with {@code
  * stream}, or do not request previous values.
- *
- * @since 0.4.0
  */
 @SuppressWarnings("deprecation") // Extends its former name, so that existing catch clauses match.
 public final class ResponseTooLargeException extends AnswerTooLargeException {

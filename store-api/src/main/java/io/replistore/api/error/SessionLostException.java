@@ -6,8 +6,6 @@ import io.replistore.api.coordination.LossReason;
  * The session of a call ended before the call acquired what it requested or waited for. Nothing was
  * held, so no work is in doubt. With {@link LossReason#DELETED}, the key that represented the
  * waiting call is gone: its lease expired or was revoked, or the key was deleted.
- *
- * @since 0.2.0
  */
 public final class SessionLostException extends HoldLostException {
   private static final long serialVersionUID = 1L;
@@ -21,7 +19,6 @@ public final class SessionLostException extends HoldLostException {
    * Reports that the session ended during the wait for a recipe.
    *
    * @param recipe such as {@code lock "orders"}
-   * @since 0.5.0
    */
   public SessionLostException(LossReason reason, String recipe) {
     super(recipe + " was not acquired" + causeAndRemedy(reason), reason);

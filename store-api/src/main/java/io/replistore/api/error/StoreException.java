@@ -48,7 +48,6 @@ public abstract sealed class StoreException extends RuntimeException implements 
    * and otherwise {@link InternalErrorException}.
    *
    * @param what a description of what failed
-   * @since 0.2.0
    */
   public static StoreException unexpected(String what, @Nullable Throwable cause) {
     if (cause instanceof StoreException known) {
@@ -74,8 +73,6 @@ public abstract sealed class StoreException extends RuntimeException implements 
    * several threads wait for one failed operation: each needs its own instance, because a caller
    * may add suppressed exceptions. The original must not be exposed to callers: once it has a
    * suppressed exception, all copies share its list, including what is added to them later.
-   *
-   * @since 0.2.0
    */
   public final StoreException copy() {
     try {
@@ -89,8 +86,6 @@ public abstract sealed class StoreException extends RuntimeException implements 
    * Returns a human-readable description of any failure: its message, without the class name if the
    * message is clear by itself. {@link #getMessage()} of a {@link StorageException} ends with the
    * description of its cause, such as {@code No space left on device}.
-   *
-   * @since 0.2.0
    */
   public static String describe(Throwable failure) {
     return FailureText.of(failure);

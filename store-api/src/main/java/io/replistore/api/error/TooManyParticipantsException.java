@@ -18,7 +18,6 @@ public final class TooManyParticipantsException extends RequestException {
    * Reports that {@code subject} already has all its {@code participants}.
    *
    * @param subject a description for the message, such as {@code double barrier "import"}
-   * @since 0.5.0
    */
   public TooManyParticipantsException(String subject, int participants) {
     super(

@@ -27,11 +27,7 @@ public final class UnsupportedFormatException extends RequestException {
     this.supported = supported;
   }
 
-  /**
-   * Reports that the part of the data called {@code what} has format version {@code found}.
-   *
-   * @since 0.2.0
-   */
+  /** Reports that the part of the data called {@code what} has format version {@code found}. */
   public UnsupportedFormatException(String what, int found, int supported) {
     super(
         what

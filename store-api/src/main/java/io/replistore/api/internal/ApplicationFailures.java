@@ -6,8 +6,6 @@ import java.lang.reflect.UndeclaredThrowableException;
  * Handles what the application's code throws. Kotlin, Groovy and Lombok throw checked exceptions
  * without declaring them, so a call into the application catches {@link Throwable}. Only for
  * Replistore's own modules: it may change in any release.
- *
- * @since 0.8.0
  */
 public final class ApplicationFailures {
   private ApplicationFailures() {}

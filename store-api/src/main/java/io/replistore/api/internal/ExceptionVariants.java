@@ -13,8 +13,6 @@ import java.util.function.UnaryOperator;
  * Creates exceptions with messages that only the store needs. Their constructors are private,
  * because a public one could never change. Only for Replistore's own modules: it may change in any
  * release.
- *
- * @since 0.8.0
  */
 public final class ExceptionVariants {
   private ExceptionVariants() {}

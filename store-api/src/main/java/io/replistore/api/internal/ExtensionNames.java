@@ -3,8 +3,6 @@ package io.replistore.api.internal;
 /**
  * The names of the gRPC metadata with which clients and gateways extend etcd's protocol. The values
  * must not change, because different releases exchange them. Only for Replistore's own modules.
- *
- * @since 0.6.0
  */
 public final class ExtensionNames {
   /** What precedes each name in a metadata key. */

@@ -3,8 +3,6 @@ package io.replistore.api.internal;
 /**
  * Why a configuration view rejects an operator's change. Only for Replistore's own modules: it may
  * change in any release.
- *
- * @since 0.8.0
  */
 public final class InvalidChange extends IllegalArgumentException {
   private static final long serialVersionUID = 1L;

@@ -5,8 +5,6 @@ import java.util.regex.Pattern;
 /**
  * Keeps a private key out of messages. Platforms inject secrets as text, so users give a key where
  * its path belongs. Only for Replistore's own modules: it may change in any release.
- *
- * @since 0.7.0
  */
 public final class KeyText {
   /** What a message shows instead. It is a valid file name on all platforms. */

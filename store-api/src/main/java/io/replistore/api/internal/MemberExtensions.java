@@ -12,8 +12,6 @@ import java.util.UUID;
  * What a member's {@link AsyncStore} offers beyond the public API, so that a gateway can give its
  * clients the same guarantees. A client implements only {@link #usage}. Only for Replistore's own
  * modules: it may change in any release.
- *
- * @since 0.6.0
  */
 public interface MemberExtensions {
   /** Returns the extensions of {@code store}, or the default methods if it has none. */
@@ -26,11 +24,7 @@ public interface MemberExtensions {
     return false;
   }
 
-  /**
-   * Whether the member raises {@link io.replistore.api.cluster.Alarm#SLOW_DISK}. Never blocks.
-   *
-   * @since 0.7.0
-   */
+  /** Whether the member raises {@link io.replistore.api.cluster.Alarm#SLOW_DISK}. Never blocks. */
   default boolean hasSlowDisk() {
     return false;
   }

@@ -6,8 +6,6 @@ import java.time.Duration;
 /**
  * Formats values for exceptions and log lines. Only for Replistore's own modules: it may change in
  * any release.
- *
- * @since 0.5.0
  */
 public final class MessageText {
   /** The value in the error about an option that has none. */

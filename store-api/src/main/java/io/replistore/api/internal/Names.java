@@ -5,8 +5,6 @@ import java.util.Locale;
 
 /**
  * Compares names that people type. Only for Replistore's own modules: it may change in any release.
- *
- * @since 0.7.0
  */
 public final class Names {
   private Names() {}

@@ -3,8 +3,6 @@ package io.replistore.api.internal;
 /**
  * The gateway of a {@code RaftService}. It is declared here because neither module depends on the
  * other. Only for Replistore's own modules: it may change in any release.
- *
- * @since 0.7.0
  */
 public interface OpenGateway extends AutoCloseable {
   /** The gateway's fields in the log line of the start. */

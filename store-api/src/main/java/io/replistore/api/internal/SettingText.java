@@ -15,8 +15,6 @@ import java.util.stream.Collectors;
 /**
  * Explains why a stored value is not in effect. The texts contain no values. Only for Replistore's
  * own modules: it may change in any release.
- *
- * @since 0.7.0
  */
 public final class SettingText {
   private static final int WARNINGS_MAX = 20;

@@ -10,8 +10,6 @@ import java.util.regex.Pattern;
 /**
  * Parses values as people type them, in the forms that Spring Boot accepts. Only for Replistore's
  * own modules: it may change in any release.
- *
- * @since 0.7.0
  */
 public final class TypedText {
   private static final Pattern WITH_UNIT = Pattern.compile("([+-]?\\d+)([a-z]+)");

@@ -9,7 +9,6 @@ import java.util.UUID;
  * @param history identifies the log; a cluster that is restored or rebuilt has another one
  * @param afterIndex an index of that log that was committed before the first attempt
  * @param request unique to the write
- * @since 0.5.0
  */
 public record WriteId(long history, long afterIndex, UUID request) {
   /** Rejects a negative index. */

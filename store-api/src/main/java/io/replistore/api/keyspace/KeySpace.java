@@ -158,7 +158,6 @@ public interface KeySpace<K, V> {
    * @throws InvalidArgumentException if the query sorts by something other than the key
    * @throws UnsupportedOperationException if an application's own implementation does not override
    *     this method
-   * @since 0.8.0
    */
   default Entries<K, V> entriesAfter(K key, UnaryOperator<KeyQuery<K>> query) {
     throw new UnsupportedOperationException(getClass().getName() + " has no entriesAfter");
@@ -179,11 +178,7 @@ public interface KeySpace<K, V> {
    */
   Stream<Entry<K, V>> stream(UnaryOperator<KeyQuery<K>> query);
 
-  /**
-   * Watches with the default options; see {@link #watch(UnaryOperator, KeySpaceWatcher)}.
-   *
-   * @since 0.6.0
-   */
+  /** Watches with the default options; see {@link #watch(UnaryOperator, KeySpaceWatcher)}. */
   default Watcher watch(KeySpaceWatcher<K, V> watcher) {
     return watch(o -> o, watcher);
   }

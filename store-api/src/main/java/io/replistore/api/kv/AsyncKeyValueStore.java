@@ -23,18 +23,12 @@ public interface AsyncKeyValueStore {
   /**
    * Puts bytes under a text key, with the default options; see {@link #put(Bytes, Bytes,
    * UnaryOperator)}.
-   *
-   * @since 0.8.0
    */
   default CompletableFuture<PutResult> put(String key, Bytes value) {
     return put(key, value, o -> o);
   }
 
-  /**
-   * Puts bytes under a text key; see {@link #put(Bytes, Bytes, UnaryOperator)}.
-   *
-   * @since 0.8.0
-   */
+  /** Puts bytes under a text key; see {@link #put(Bytes, Bytes, UnaryOperator)}. */
   default CompletableFuture<PutResult> put(
       String key, Bytes value, UnaryOperator<PutOptions> options) {
     return put(Bytes.utf8(key), value, options);
@@ -43,11 +37,7 @@ public interface AsyncKeyValueStore {
   /** Sets the value of a key; see {@link KeyValueStore#put(Bytes, Bytes, UnaryOperator)}. */
   CompletableFuture<PutResult> put(Bytes key, Bytes value, UnaryOperator<PutOptions> options);
 
-  /**
-   * Touches a key that is given as text; see {@link #touch(Bytes, UnaryOperator)}.
-   *
-   * @since 0.6.0
-   */
+  /** Touches a key that is given as text; see {@link #touch(Bytes, UnaryOperator)}. */
   default CompletableFuture<PutResult> touch(String key, UnaryOperator<PutOptions> options) {
     return touch(Bytes.utf8(key), options);
   }
@@ -81,11 +71,7 @@ public interface AsyncKeyValueStore {
   /** Deletes a range; see {@link KeyValueStore#delete(KeyRange, UnaryOperator)}. */
   CompletableFuture<DeleteResult> delete(KeyRange range, UnaryOperator<DeleteOptions> options);
 
-  /**
-   * Compacts with the default options; see {@link KeyValueStore#compact(Revision)}.
-   *
-   * @since 0.6.0
-   */
+  /** Compacts with the default options; see {@link KeyValueStore#compact(Revision)}. */
   default CompletableFuture<CompactResult> compact(Revision revision) {
     return compact(revision, o -> o);
   }

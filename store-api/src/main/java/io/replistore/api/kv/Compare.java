@@ -99,56 +99,32 @@ public sealed interface Compare {
     }
   }
 
-  /**
-   * Holds if the key exists.
-   *
-   * @since 0.2.0
-   */
+  /** Holds if the key exists. */
   static Compare exists(String key) {
     return exists(Bytes.utf8(key));
   }
 
-  /**
-   * Holds if the key exists.
-   *
-   * @since 0.2.0
-   */
+  /** Holds if the key exists. */
   static Compare exists(Bytes key) {
     return exists(KeyRange.single(key));
   }
 
-  /**
-   * Holds if the range contains at least one key.
-   *
-   * @since 0.2.0
-   */
+  /** Holds if the range contains at least one key. */
   static Compare exists(KeyRange range) {
     return version(range).isGreaterThan(0);
   }
 
-  /**
-   * Holds if the key does not exist.
-   *
-   * @since 0.2.0
-   */
+  /** Holds if the key does not exist. */
   static Compare notExists(String key) {
     return notExists(Bytes.utf8(key));
   }
 
-  /**
-   * Holds if the key does not exist.
-   *
-   * @since 0.2.0
-   */
+  /** Holds if the key does not exist. */
   static Compare notExists(Bytes key) {
     return notExists(KeyRange.single(key));
   }
 
-  /**
-   * Holds if the range contains no key.
-   *
-   * @since 0.2.0
-   */
+  /** Holds if the range contains no key. */
   static Compare notExists(KeyRange range) {
     return version(range).isEqualTo(0);
   }

@@ -57,18 +57,12 @@ public interface KeyValueStore {
   /**
    * Puts bytes under a text key, with the default options; see {@link #put(Bytes, Bytes,
    * UnaryOperator)}.
-   *
-   * @since 0.8.0
    */
   default PutResult put(String key, Bytes value) {
     return put(key, value, o -> o);
   }
 
-  /**
-   * Puts bytes under a text key; see {@link #put(Bytes, Bytes, UnaryOperator)}.
-   *
-   * @since 0.8.0
-   */
+  /** Puts bytes under a text key; see {@link #put(Bytes, Bytes, UnaryOperator)}. */
   default PutResult put(String key, Bytes value, UnaryOperator<PutOptions> options) {
     return put(Bytes.utf8(key), value, options);
   }
@@ -93,11 +87,7 @@ public interface KeyValueStore {
    */
   PutResult put(Bytes key, Bytes value, UnaryOperator<PutOptions> options);
 
-  /**
-   * Touches a key that is given as text; see {@link #touch(Bytes, UnaryOperator)}.
-   *
-   * @since 0.6.0
-   */
+  /** Touches a key that is given as text; see {@link #touch(Bytes, UnaryOperator)}. */
   default PutResult touch(String key, UnaryOperator<PutOptions> options) {
     return touch(Bytes.utf8(key), options);
   }
@@ -224,7 +214,6 @@ public interface KeyValueStore {
    * @throws IndeterminateException if the call fails or is interrupted after it has deleted keys.
    *     The message has their number and the remaining range, and the cause is the failure. Repeat
    *     the call to delete the rest
-   * @since 0.5.0
    */
   default DeleteResult deleteInSteps(KeyRange range) {
     return SteppedDelete.run(this, range);

@@ -101,18 +101,12 @@ public sealed interface Op {
   /**
    * Puts bytes under a text key, with the default options; see {@link #put(Bytes, Bytes,
    * UnaryOperator)}.
-   *
-   * @since 0.8.0
    */
   static Op put(String key, Bytes value) {
     return put(key, value, o -> o);
   }
 
-  /**
-   * Puts bytes under a text key; see {@link #put(Bytes, Bytes, UnaryOperator)}.
-   *
-   * @since 0.8.0
-   */
+  /** Puts bytes under a text key; see {@link #put(Bytes, Bytes, UnaryOperator)}. */
   static Op put(String key, Bytes value, UnaryOperator<PutOptions> options) {
     return put(Bytes.utf8(key), value, options);
   }
@@ -133,11 +127,7 @@ public sealed interface Op {
     return new Put(key, value, options.apply(PutOptions.DEFAULT));
   }
 
-  /**
-   * Touches a key that is given as text; see {@link #touch(Bytes, UnaryOperator)}.
-   *
-   * @since 0.6.0
-   */
+  /** Touches a key that is given as text; see {@link #touch(Bytes, UnaryOperator)}. */
   static Op touch(String key, UnaryOperator<PutOptions> options) {
     return touch(Bytes.utf8(key), options);
   }

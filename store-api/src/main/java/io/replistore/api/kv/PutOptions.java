@@ -36,11 +36,7 @@ public record PutOptions(
     ATTACH,
     /** The key stays attached to its current lease, if it has one; the key must exist. */
     KEEP,
-    /**
-     * The key is attached to a new lease of its own; see {@link PutOptions#ttl(Duration)}.
-     *
-     * @since 0.4.0
-     */
+    /** The key is attached to a new lease of its own; see {@link PutOptions#ttl(Duration)}. */
     TTL
   }
 
@@ -54,7 +50,6 @@ public record PutOptions(
    * @throws InvalidArgumentException if the mode is {@link LeaseMode#ATTACH} and no lease is given,
    *     or if a lease is given with any other mode; likewise for {@link LeaseMode#TTL} and the TTL
    * @throws InvalidDurationException if {@code timeout} is not positive, or longer than a day
-   * @since 0.4.0
    */
   public PutOptions {
     Objects.requireNonNull(leaseMode, "leaseMode");
@@ -90,8 +85,6 @@ public record PutOptions(
    *
    * <p>The lease becomes an ordinary lease, which can outlive the key, if you attach another key to
    * it, or restore or recover the cluster.
-   *
-   * @since 0.4.0
    */
   public PutOptions ttl(Duration ttl) {
     return new PutOptions(LeaseMode.TTL, LeaseId.NONE, previous, timeout, Optional.of(ttl));

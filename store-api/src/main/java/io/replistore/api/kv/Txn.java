@@ -31,11 +31,7 @@ public interface Txn {
   /** Adds conditions. The transaction takes its success branch only if all conditions hold. */
   Txn when(Compare... compares);
 
-  /**
-   * Works like {@link #when(Compare...)}, for a list.
-   *
-   * @since 0.6.0
-   */
+  /** Works like {@link #when(Compare...)}, for a list. */
   default Txn when(List<? extends Compare> compares) {
     return when(compares.toArray(Compare[]::new));
   }
@@ -43,11 +39,7 @@ public interface Txn {
   /** Adds operations to the success branch, which is executed if all conditions hold. */
   Txn then(Op... ops);
 
-  /**
-   * Works like {@link #then(Op...)}, for a list.
-   *
-   * @since 0.6.0
-   */
+  /** Works like {@link #then(Op...)}, for a list. */
   default Txn then(List<? extends Op> ops) {
     return then(ops.toArray(Op[]::new));
   }
@@ -55,11 +47,7 @@ public interface Txn {
   /** Adds operations to the failure branch, which is executed if any condition does not hold. */
   Txn orElse(Op... ops);
 
-  /**
-   * Works like {@link #orElse(Op...)}, for a list.
-   *
-   * @since 0.6.0
-   */
+  /** Works like {@link #orElse(Op...)}, for a list. */
   default Txn orElse(List<? extends Op> ops) {
     return orElse(ops.toArray(Op[]::new));
   }

@@ -30,11 +30,7 @@ public record TxnRequest(List<Compare> compares, List<Op> success, List<Op> fail
     return new TxnRequest(List.of(compares), List.of(), List.of());
   }
 
-  /**
-   * Works like {@link #when(Compare...)}, for a list.
-   *
-   * @since 0.6.0
-   */
+  /** Works like {@link #when(Compare...)}, for a list. */
   public static TxnRequest when(List<? extends Compare> compares) {
     return new TxnRequest(List.copyOf(compares), List.of(), List.of());
   }
@@ -59,11 +55,7 @@ public record TxnRequest(List<Compare> compares, List<Op> success, List<Op> fail
     return new TxnRequest(compares, List.of(ops), failure);
   }
 
-  /**
-   * Works like {@link #then(Op...)}, for a list.
-   *
-   * @since 0.6.0
-   */
+  /** Works like {@link #then(Op...)}, for a list. */
   public TxnRequest then(List<? extends Op> ops) {
     return new TxnRequest(compares, List.copyOf(ops), failure);
   }
@@ -73,11 +65,7 @@ public record TxnRequest(List<Compare> compares, List<Op> success, List<Op> fail
     return new TxnRequest(compares, success, List.of(ops));
   }
 
-  /**
-   * Works like {@link #orElse(Op...)}, for a list.
-   *
-   * @since 0.6.0
-   */
+  /** Works like {@link #orElse(Op...)}, for a list. */
   public TxnRequest orElse(List<? extends Op> ops) {
     return new TxnRequest(compares, success, List.copyOf(ops));
   }

@@ -37,8 +37,6 @@ public interface AsyncLeases {
   /**
    * Checks whether a lease has a key in one of the ranges; see {@link Leases#hasKeyIn(LeaseId,
    * List)}.
-   *
-   * @since 0.2.0
    */
   default CompletableFuture<Boolean> hasKeyIn(LeaseId id, List<KeyRange> ranges) {
     return timeToLive(id).thenApply(status -> status.hasKeyIn(ranges));

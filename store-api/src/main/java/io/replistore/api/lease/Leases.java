@@ -114,7 +114,6 @@ public interface Leases {
    * does not read all its keys, however many there are.
    *
    * @throws LeaseNotFoundException if there is no such lease
-   * @since 0.2.0
    */
   default boolean hasKeyIn(LeaseId id, List<KeyRange> ranges) {
     return timeToLive(id).hasKeyIn(ranges);
@@ -133,7 +132,6 @@ public interface Leases {
    * store's request timeout. (An implementation without timeouts returns itself.)
    *
    * @throws InvalidDurationException if {@code timeout} is not positive, or longer than a day
-   * @since 0.2.0
    */
   default Leases withTimeout(Duration timeout) {
     return this;

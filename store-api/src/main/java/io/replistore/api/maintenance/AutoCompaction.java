@@ -34,8 +34,6 @@ public sealed interface AutoCompaction {
    *
    * <p>The oldest history is also compacted before it fills a member's volume, or the heap of an
    * in-memory store.
-   *
-   * @since 0.3.0
    */
   static AutoCompaction nearQuota() {
     return new NearQuota(off());
@@ -78,7 +76,6 @@ public sealed interface AutoCompaction {
    * #nearQuota}. For example, {@code new NearQuota(keepFor(hour))} retains an hour if that fits.
    *
    * @param scheduled the rule that applies while there is enough space
-   * @since 0.3.0
    */
   record NearQuota(AutoCompaction scheduled) implements AutoCompaction {
     /** Unwraps {@code scheduled} if it is a {@code NearQuota} itself. */

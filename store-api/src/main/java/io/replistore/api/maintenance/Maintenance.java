@@ -36,11 +36,7 @@ public interface Maintenance {
    */
   StoreHash hash(Revision revision);
 
-  /**
-   * Writes a backup with the default options; see {@link #backup(Path, UnaryOperator)}.
-   *
-   * @since 0.2.0
-   */
+  /** Writes a backup with the default options; see {@link #backup(Path, UnaryOperator)}. */
   default BackupResult backup(Path file) {
     return backup(file, options -> options);
   }
@@ -68,7 +64,6 @@ public interface Maintenance {
    * @throws UnavailableException if this member cannot make a backup now, for example because there
    *     is no leader, or because it had to install a snapshot from the leader meanwhile
    * @throws StoreClosedException if the store is closed, also while the backup is being made
-   * @since 0.2.0
    */
   default BackupResult backup(Path file, UnaryOperator<BackupOptions> options) {
     throw new UnsupportedOperationException("this store cannot make backups");
@@ -80,7 +75,6 @@ public interface Maintenance {
    * UnaryOperator)}. Use a stream to encrypt the backup, or to send it elsewhere.
    *
    * @throws BackupFailedException if {@code out} throws
-   * @since 0.2.0
    */
   default BackupResult backup(OutputStream out, UnaryOperator<BackupOptions> options) {
     throw new UnsupportedOperationException("this store cannot make backups");
@@ -89,8 +83,6 @@ public interface Maintenance {
   /**
    * Schedules hourly backups with the {@linkplain BackupSchedule#DEFAULT default schedule}; see
    * {@link #scheduleBackups(BackupTarget, UnaryOperator)}.
-   *
-   * @since 0.6.0
    */
   default ScheduledBackups scheduleBackups(BackupTarget target) {
     return scheduleBackups(target, o -> o);
@@ -112,7 +104,6 @@ public interface Maintenance {
    *
    * @return a handle that reports the status, and stops the backups when it is closed
    * @throws StoreClosedException if the store is closed
-   * @since 0.2.0
    */
   default ScheduledBackups scheduleBackups(
       BackupTarget target, UnaryOperator<BackupSchedule> schedule) {

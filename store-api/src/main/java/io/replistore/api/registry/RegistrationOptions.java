@@ -25,11 +25,7 @@ public record RegistrationOptions(Duration ttl, boolean replaces, boolean retrie
   public static final RegistrationOptions DEFAULT =
       new RegistrationOptions(SessionOptions.DEFAULT.ttl(), false);
 
-  /**
-   * Checks that {@code ttl} is not null.
-   *
-   * @since 0.2.0
-   */
+  /** Checks that {@code ttl} is not null. */
   public RegistrationOptions {
     Objects.requireNonNull(ttl, "ttl");
   }
@@ -69,8 +65,6 @@ public record RegistrationOptions(Duration ttl, boolean replaces, boolean retrie
    * Registration self = registry.register(instance, o -> o.retrying());
    * self.addListener(state -> ready.set(state == Registration.State.REGISTERED));
    * }</pre>
-   *
-   * @since 0.2.0
    */
   public RegistrationOptions retrying() {
     return new RegistrationOptions(ttl, replaces, true);

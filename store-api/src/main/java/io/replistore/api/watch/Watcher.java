@@ -26,16 +26,10 @@ public interface Watcher extends AutoCloseable {
    * watcher may receive {@link WatchSignal.Compacted} after it is resumed. The last signal is
    * delivered even while the watcher is suspended. If the store does not support suspension,
    * delivery continues.
-   *
-   * @since 0.2.0
    */
   default void suspend() {}
 
-  /**
-   * Resumes delivery after {@link #suspend}.
-   *
-   * @since 0.2.0
-   */
+  /** Resumes delivery after {@link #suspend}. */
   default void resume() {}
 
   /** Returns whether the last signal has been delivered. */

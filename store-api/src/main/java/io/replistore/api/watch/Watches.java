@@ -46,8 +46,6 @@ public interface Watches {
 
   /**
    * Watches {@code range} from now on; see {@link #watch(KeyRange, UnaryOperator, WatchListener)}.
-   *
-   * @since 0.2.0
    */
   default Watcher watch(KeyRange range, WatchListener listener) {
     return watch(range, o -> o, listener);
@@ -95,8 +93,6 @@ public interface Watches {
   /**
    * Works like {@link #snapshotAndWatch(KeyRange, UnaryOperator, WatchListener)} with default
    * options.
-   *
-   * @since 0.2.0
    */
   default SnapshotAndWatch snapshotAndWatch(KeyRange range, WatchListener listener) {
     return snapshotAndWatch(range, o -> o, listener);

@@ -19,8 +19,6 @@ import io.replistore.core.internal.store.storage.memory.InMemoryStorage;
  * }</pre>
  *
  * <p>Thread-safe.
- *
- * @since 0.8.0
  */
 public final class TestInstance {
   private final MemberId id;

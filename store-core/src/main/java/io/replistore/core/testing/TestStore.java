@@ -65,8 +65,6 @@ import org.slf4j.LoggerFactory;
  * </ul>
  *
  * <p>Thread-safe.
- *
- * @since 0.8.0
  */
 public final class TestStore implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(TestStore.class);

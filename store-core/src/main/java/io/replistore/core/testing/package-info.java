@@ -1,8 +1,4 @@
-/**
- * An in-memory store that fails on request, as a cluster would: {@link TestStore}.
- *
- * @since 0.8.0
- */
+/** An in-memory store that fails on request, as a cluster would: {@link TestStore}. */
 @NullMarked
 package io.replistore.core.testing;
 

@@ -16,8 +16,6 @@ import javax.net.ssl.SSLContext;
  * Whom a client trusts, and the certificate that it presents, if any. A server's certificate must
  * contain the host of its endpoint. Files are checked for changes at each new connection, so they
  * can be renewed without a restart. Immutable.
- *
- * @since 0.4.0
  */
 public final class ClientTls {
   private final Supplier<SSLContext> contexts;

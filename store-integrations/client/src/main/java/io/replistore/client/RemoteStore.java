@@ -64,8 +64,6 @@ import java.util.Objects;
  * not seen yet, normally those of the last second. Without {@code from}, if the read fails, the
  * watch may also get earlier writes. On a client that has never been ready, the watch starts at the
  * first response from a server.
- *
- * @since 0.4.0
  */
 public final class RemoteStore {
   private RemoteStore() {}

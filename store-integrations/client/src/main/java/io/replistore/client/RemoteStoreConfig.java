@@ -26,11 +26,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The options of a {@link RemoteStore}. Immutable.
- *
- * @since 0.4.0
- */
+/** The options of a {@link RemoteStore}. Immutable. */
 public final class RemoteStoreConfig {
   private final Client.Settings settings;
 
@@ -93,7 +89,6 @@ public final class RemoteStoreConfig {
      *     property wins
      * @throws InvalidConfigException if a property is unknown or malformed. An unknown environment
      *     variable is only logged, unless it looks like a typo
-     * @since 0.6.0
      */
     public Builder settings(Map<?, ?>... sources) {
       return apply(SettingsReader.read(StoreKind.CLIENT, null, sources));
@@ -103,7 +98,6 @@ public final class RemoteStoreConfig {
      * Like {@link #settings(Map...)}, with a properties file as the first source.
      *
      * @throws InvalidConfigException also if the file cannot be read
-     * @since 0.6.0
      */
     public Builder settings(Path file, Map<?, ?>... overrides) {
       return apply(
@@ -179,8 +173,6 @@ public final class RemoteStoreConfig {
      * Sets the {@linkplain SessionOptions#safetyMargin(Duration) safety margin} of the default
      * session, and of sessions that set none: how long before its lease can expire a holder gives
      * up. At most half of the session TTL; the default is zero.
-     *
-     * @since 0.5.0
      */
     public Builder sessionSafetyMargin(Duration margin) {
       sessionSafetyMargin = Objects.requireNonNull(margin, "margin");

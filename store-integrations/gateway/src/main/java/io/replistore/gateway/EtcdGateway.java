@@ -19,8 +19,6 @@ import java.util.List;
  *
  * <p>Close it before the store. One gateway is enough, but one per member is usual, so that clients
  * can fail over.
- *
- * @since 0.2.0
  */
 public final class EtcdGateway implements AutoCloseable {
   /** The etcd version that the gateway implements and reports to clients. */

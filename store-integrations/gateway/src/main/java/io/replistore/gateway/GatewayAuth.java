@@ -8,7 +8,6 @@ import java.time.Duration;
  *
  * @param tokenLifetime how long an unused token stays valid
  * @param passwordRounds the work factor of password hashing; applies to passwords set from now on
- * @since 0.2.0
  */
 public record GatewayAuth(Duration tokenLifetime, int passwordRounds) {
   /** Five minutes, as in etcd, and 210,000 rounds, which take a fifth of a second. */

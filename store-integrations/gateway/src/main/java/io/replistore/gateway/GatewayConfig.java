@@ -19,8 +19,6 @@ import java.util.function.BiFunction;
  * <pre>{@code
  * GatewayConfig config = GatewayConfig.builder().listen("127.0.0.1:2379").build();
  * }</pre>
- *
- * @since 0.2.0
  */
 public final class GatewayConfig {
   private final List<String> addresses;
@@ -97,20 +95,12 @@ public final class GatewayConfig {
     return clientUrlsOfOthers;
   }
 
-  /**
-   * See {@link Builder#fullNameOf}.
-   *
-   * @since 0.3.0
-   */
+  /** See {@link Builder#fullNameOf}. */
   public Map<MemberId, String> fullNames() {
     return fullNames;
   }
 
-  /**
-   * See {@link Builder#pingIntervalMin}.
-   *
-   * @since 0.3.0
-   */
+  /** See {@link Builder#pingIntervalMin}. */
   public Duration pingIntervalMin() {
     return pingIntervalMin;
   }
@@ -170,20 +160,12 @@ public final class GatewayConfig {
     return console;
   }
 
-  /**
-   * See {@link Builder#consoleOperations}.
-   *
-   * @since 0.5.0
-   */
+  /** See {@link Builder#consoleOperations}. */
   public boolean hasConsoleOperations() {
     return consoleOperations;
   }
 
-  /**
-   * See {@link Builder#consoleConfigChanges}.
-   *
-   * @since 0.6.0
-   */
+  /** See {@link Builder#consoleConfigChanges}. */
   public boolean hasConsoleConfigChanges() {
     return consoleConfigChanges;
   }
@@ -292,8 +274,6 @@ public final class GatewayConfig {
     /**
      * Lists {@code member} under a name that is too long for a {@link MemberId}. If its ID has the
      * maximum of 64 characters, other gateways get the name from that member's own gateway.
-     *
-     * @since 0.3.0
      */
     public Builder fullNameOf(MemberId member, String name) {
       fullNames.put(member, Objects.requireNonNull(name, "name"));
@@ -305,7 +285,6 @@ public final class GatewayConfig {
      * more often is disconnected. Zero allows any rate. The default is 5 seconds.
      *
      * @throws InvalidConfigException if it is negative
-     * @since 0.3.0
      */
     public Builder pingIntervalMin(Duration interval) {
       if (interval.isNegative()) {
@@ -416,8 +395,6 @@ public final class GatewayConfig {
      * Serves the {@link #console}, and lets its users release locks, rerun jobs, redrive and
      * discard dead letters, and revert configurations. Each operation requires write access to the
      * recipe's keys, and is logged with the user.
-     *
-     * @since 0.5.0
      */
     public Builder consoleOperations() {
       consoleOperations = true;
@@ -428,8 +405,6 @@ public final class GatewayConfig {
      * Serves the {@link #console}, and lets its users change and revert configurations, and erase
      * their histories. Each operation requires write access to the configuration's keys, and is
      * logged with the user.
-     *
-     * @since 0.6.0
      */
     public Builder consoleConfigChanges() {
       consoleConfigChanges = true;

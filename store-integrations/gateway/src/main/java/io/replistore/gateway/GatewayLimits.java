@@ -48,7 +48,6 @@ import java.util.function.Consumer;
  * @param pendingBytesMax memory for requests, from their first byte until their response, shared in
  *     the same way. The gateway uses at most half of the JVM's direct memory limit, and at least 8
  *     times {@code requestBytesMax}. Large requests get as much again, and wait for it
- * @since 0.2.0
  */
 public record GatewayLimits(
     int requestBytesMax,
@@ -73,7 +72,6 @@ public record GatewayLimits(
    * Validates the limits.
    *
    * @throws InvalidConfigException if one is not positive
-   * @since 0.3.0
    */
   public GatewayLimits {
     require("requestBytesMax", requestBytesMax);
@@ -142,11 +140,7 @@ public record GatewayLimits(
     return with(copy -> copy.callsMax = calls);
   }
 
-  /**
-   * Returns a copy with another budget for responses in flight.
-   *
-   * @since 0.4.0
-   */
+  /** Returns a copy with another budget for responses in flight. */
   public GatewayLimits withResponseBytesMax(long bytes) {
     return with(copy -> copy.answerBytesMax = bytes);
   }
@@ -161,11 +155,7 @@ public record GatewayLimits(
     return withResponseBytesMax(bytes);
   }
 
-  /**
-   * The bytes of large responses in flight, across all connections.
-   *
-   * @since 0.4.0
-   */
+  /** The bytes of large responses in flight, across all connections. */
   public long responseBytesMax() {
     return answerBytesMax;
   }
@@ -191,11 +181,7 @@ public record GatewayLimits(
     return with(copy -> copy.connectionCallsMax = calls);
   }
 
-  /**
-   * Returns a copy with another budget for watches, streams and lock waiters.
-   *
-   * @since 0.3.0
-   */
+  /** Returns a copy with another budget for watches, streams and lock waiters. */
   public GatewayLimits withWatchBytesMax(long bytes) {
     return with(copy -> copy.watchBytesMax = bytes);
   }
@@ -212,8 +198,6 @@ public record GatewayLimits(
    * round trip. Behind a proxy that stalls the whole connection instead, such as HAProxy 2.6 in
    * HTTP mode, waiting requests count with their full size after about 1 s. Use TCP mode for bursts
    * of large writes.
-   *
-   * @since 0.3.0
    */
   public GatewayLimits withPendingBytesMax(long bytes) {
     return with(copy -> copy.pendingBytesMax = bytes);

@@ -11,7 +11,6 @@ import javax.net.ssl.SSLContext;
  *     is called when the gateway opens, where a failure is thrown, and for each new connection, so
  *     it should return the same instance until something changes
  * @param needsClientCertificate whether clients without a certificate are rejected
- * @since 0.2.0
  */
 public record GatewayTls(Supplier<SSLContext> contexts, boolean needsClientCertificate) {
   /** Validates the configuration. */

@@ -14,11 +14,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Type;
 
-/**
- * JSON codecs backed by a Jackson 2 mapper.
- *
- * @since 0.2.0
- */
+/** JSON codecs backed by a Jackson 2 mapper. */
 public final class Jackson2Codecs implements JsonCodecs {
   private final ObjectMapper mapper;
 

@@ -11,11 +11,7 @@ import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.SerializationFeature;
 
-/**
- * JSON codecs backed by a Jackson 3 mapper.
- *
- * @since 0.2.0
- */
+/** JSON codecs backed by a Jackson 3 mapper. */
 public final class JacksonCodecs implements JsonCodecs {
   private final ObjectMapper mapper;
 

@@ -14,8 +14,6 @@ import java.lang.reflect.Type;
  *
  * <p>During a rolling upgrade, members may run different versions of the application. So configure
  * the mapper to accept unknown properties, and add only optional properties.
- *
- * @since 0.2.0
  */
 public interface JsonCodecs {
   default <T> Codec<T> of(Class<T> type) {

@@ -25,8 +25,6 @@ import org.jspecify.annotations.Nullable;
  * so that nothing is lost. Revisions and terms are numbers, and lease IDs are hexadecimal strings.
  * The modules {@code jackson-datatype-jdk8} and {@code jackson-datatype-jsr310} must be present
  * too, as they are with Spring.
- *
- * @since 0.2.0
  */
 public final class ReplistoreJackson2Module extends SimpleModule {
   private static final long serialVersionUID = 1;

@@ -22,8 +22,6 @@ import tools.jackson.databind.module.SimpleModule;
  *
  * <p>Keys and values are strings. Bytes that are not valid UTF-8 become {@code data:;base64,...},
  * so that nothing is lost. Revisions and terms are numbers, and lease IDs are hexadecimal strings.
- *
- * @since 0.2.0
  */
 public final class ReplistoreJacksonModule extends SimpleModule {
   private static final long serialVersionUID = 1;

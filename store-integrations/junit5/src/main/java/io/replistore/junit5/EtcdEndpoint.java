@@ -7,7 +7,6 @@ import io.replistore.api.ReplicatedStore;
  * the store of the test to any etcd v3 client. Needs {@code store-gateway} on the class path.
  *
  * @see ReplistoreTest
- * @since 0.4.0
  */
 public final class EtcdEndpoint {
   private final String url;

@@ -34,8 +34,6 @@ import org.opentest4j.TestAbortedException;
  * }</pre>
  *
  * <p>Works with JUnit Jupiter 5.12 and newer, and with 6. Immutable.
- *
- * @since 0.2.0
  */
 public final class ReplistoreExtension
     implements ParameterResolver, AfterEachCallback, AfterAllCallback {

@@ -32,8 +32,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
  *
  * <p>The pause between those readings is 20x the duration of the last one, from 1 s to 2 minutes.
  * Their requests count in {@code replistore.requests}, but are not traced.
- *
- * @since 0.2.0
  */
 public final class ReplistoreMetrics implements MeterBinder, AutoCloseable {
   private final ReplicatedStore store;

@@ -29,18 +29,12 @@ import org.jspecify.annotations.Nullable;
  * replistore.requests}. That includes their reads and retries, and holds even if concurrent
  * additions share a write. Other requests that a recipe sends from the store's threads, such as the
  * checks of a waiting lock, have no parent span.
- *
- * @since 0.2.0
  */
 public final class ReplistoreObservations implements AutoCloseable {
   /** The name of the observations of requests. */
   public static final String NAME = "replistore.request";
 
-  /**
-   * The name of the observations of acquisitions.
-   *
-   * @since 0.5.0
-   */
+  /** The name of the observations of acquisitions. */
   public static final String ACQUISITION_NAME = "replistore.acquisition";
 
   private final ObservationRegistry registry;

@@ -52,8 +52,6 @@ import org.slf4j.LoggerFactory;
  *   return new ReplistoreLockProvider(store);
  * }
  * }</pre>
- *
- * @since 0.2.0
  */
 public final class ReplistoreLockProvider implements ExtensibleLockProvider, AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(ReplistoreLockProvider.class);
@@ -107,8 +105,6 @@ public final class ReplistoreLockProvider implements ExtensibleLockProvider, Aut
   /**
    * Waits up to 10 s until the locks of running jobs have been released, which is impossible once
    * the store is closed. Spring calls this before it closes the store. The store is not closed.
-   *
-   * @since 0.3.0
    */
   @Override
   public void close() {

@@ -7,11 +7,7 @@ import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The options of a {@link SimulatedCluster}. Immutable.
- *
- * @since 0.3.0
- */
+/** The options of a {@link SimulatedCluster}. Immutable. */
 public final class ClusterOptions {
   private static final int SIZE_MAX = 7;
 
@@ -28,11 +24,7 @@ public final class ClusterOptions {
     void run(ReplicatedStore store) throws Exception;
   }
 
-  /**
-   * Starts an application that opens its own store, such as a Spring Boot application.
-   *
-   * @since 0.4.0
-   */
+  /** Starts an application that opens its own store, such as a Spring Boot application. */
   @FunctionalInterface
   public interface Launcher {
     /**
@@ -108,8 +100,6 @@ public final class ClusterOptions {
    * <p>{@link SimulatedMember#stop} and {@link Fault#STOP} close what the launcher has returned, so
    * Spring's shutdown runs. A kill runs no shutdown code. Each restart launches the application
    * again. The launcher must return, so a Spring runner must not loop forever.
-   *
-   * @since 0.4.0
    */
   public ClusterOptions launch(Launcher main) {
     return new ClusterOptions(size, config, application, Objects.requireNonNull(main, "main"));

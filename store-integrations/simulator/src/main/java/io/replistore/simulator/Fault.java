@@ -3,11 +3,7 @@ package io.replistore.simulator;
 import java.util.EnumSet;
 import java.util.Set;
 
-/**
- * The kinds of faults that {@link SimulatedCluster#injectFaults} chooses from.
- *
- * @since 0.3.0
- */
+/** The kinds of faults that {@link SimulatedCluster#injectFaults} chooses from. */
 public enum Fault {
   /**
    * One process crashes or loses power. Until a change is durable, a power failure can undo it:
@@ -81,16 +77,12 @@ public enum Fault {
   /**
    * Calls of the store return to the application late, by up to twice the session TTL, as if their
    * thread had lost the CPU.
-   *
-   * @since 0.4.0
    */
   LATE_RETURN,
 
   /**
    * Writes are applied, but the application gets an {@link
    * io.replistore.api.error.IndeterminateException}.
-   *
-   * @since 0.4.0
    */
   UNKNOWN_OUTCOME;
 

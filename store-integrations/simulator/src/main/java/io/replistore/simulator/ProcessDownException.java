@@ -1,10 +1,6 @@
 package io.replistore.simulator;
 
-/**
- * A simulated process is down, or was killed during a call, whose outcome is then unknown.
- *
- * @since 0.3.0
- */
+/** A simulated process is down, or was killed during a call, whose outcome is then unknown. */
 public final class ProcessDownException extends IllegalStateException {
   private static final long serialVersionUID = 1;
 

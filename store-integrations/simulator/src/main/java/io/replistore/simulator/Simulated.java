@@ -29,8 +29,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * <p>With {@code @SpringBootTest}, each seed gets a new context. That context belongs to the test,
  * so it has simulated threads and time, but no faults. Use {@code replistore.mode=memory} there,
  * because Spring also loads the context once in the build's JVM, outside the simulation.
- *
- * @since 0.3.0
  */
 @Documented
 @Inherited

@@ -16,8 +16,6 @@ import java.util.function.UnaryOperator;
 /**
  * Processes that each embed one member of a store. They run the production code, with jraft and
  * RocksDB; only threads, clocks, the network and the faults of disks are simulated.
- *
- * @since 0.3.0
  */
 public final class SimulatedCluster {
   /** How soon after the last fault every member must serve. */

@@ -14,8 +14,6 @@ import java.util.stream.Stream;
 /**
  * The disk of a {@link SimulatedProcess}. Its faults affect RocksDB and all writes of the process
  * through {@code java.nio}, and last until {@link #heal}.
- *
- * @since 0.3.0
  */
 public final class SimulatedDisk {
   private final World world;

@@ -12,11 +12,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A process with one member of a {@link SimulatedCluster}, and the application.
- *
- * @since 0.3.0
- */
+/** A process with one member of a {@link SimulatedCluster}, and the application. */
 public final class SimulatedMember extends SimulatedProcess {
   /** How long {@link #stop} waits for a launch, which may itself be waiting for a quorum. */
   private static final Duration LAUNCH_WAIT = Duration.ofSeconds(30);

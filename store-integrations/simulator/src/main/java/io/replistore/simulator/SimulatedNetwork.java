@@ -10,8 +10,6 @@ import java.util.List;
 /**
  * The network between the stores of all processes. Faults accumulate until {@link #heal}. As with
  * TCP, a connection delivers its messages in order or breaks.
- *
- * @since 0.3.0
  */
 public final class SimulatedNetwork {
   private final World world;

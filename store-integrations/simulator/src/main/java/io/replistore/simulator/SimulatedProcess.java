@@ -16,8 +16,6 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A kill or a pause stops each thread wherever it can be preempted. A thread that holds a lock
  * first continues until it releases the lock or waits, for example for the disk or a timer.
- *
- * @since 0.3.0
  */
 public sealed class SimulatedProcess permits SimulatedMember {
   /** The main method of a process. */

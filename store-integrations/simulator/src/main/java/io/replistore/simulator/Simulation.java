@@ -12,8 +12,6 @@ import java.util.function.UnaryOperator;
 /**
  * The run of one seed. A {@link Simulated} test gets it as a parameter. The test's own threads are
  * simulated too, but belong to no process that can fail. When the test returns, all threads end.
- *
- * @since 0.3.0
  */
 public final class Simulation {
   private final World world;

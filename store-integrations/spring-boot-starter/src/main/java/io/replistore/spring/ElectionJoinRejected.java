@@ -10,6 +10,5 @@ import io.replistore.api.error.StoreException;
  * @param election the name of the election
  * @param cause an {@link io.replistore.api.error.UnavailableException}, such as for a full store,
  *     if the instance keeps retrying; after any other exception it stays out of the election
- * @since 0.3.0
  */
 public record ElectionJoinRejected(String election, StoreException cause) {}

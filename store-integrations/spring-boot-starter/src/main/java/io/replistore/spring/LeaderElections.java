@@ -30,8 +30,6 @@ import org.springframework.context.SmartLifecycle;
  * <p>Participates from the start of the application, or an earlier {@link OnLeader} call, until its
  * web server has stopped and its {@link OnLeader} methods have returned. An election with scheduled
  * methods is left {@linkplain OnLeader earlier} if this instance cannot run them. Thread-safe.
- *
- * @since 0.2.0
  */
 public final class LeaderElections implements SmartLifecycle, DisposableBean {
   private final JobRegistry registry;

@@ -15,6 +15,5 @@ import io.replistore.api.coordination.Leadership;
  *
  * @param election the name of the election
  * @param leadership provides the guard and the fencing token
- * @since 0.2.0
  */
 public record LeadershipGranted(String election, Leadership leadership) {}

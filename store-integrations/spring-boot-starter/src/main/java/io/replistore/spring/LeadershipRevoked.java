@@ -9,6 +9,5 @@ import io.replistore.api.coordination.LossReason;
  *
  * @param election the name of the election
  * @param reason why the leadership ended
- * @since 0.2.0
  */
 public record LeadershipRevoked(String election, LossReason reason) {}

@@ -52,8 +52,6 @@ import org.springframework.util.ReflectionUtils;
  * </ul>
  *
  * <p>A client without a usable endpoint fails to start, unless {@code fail-fast} is false.
- *
- * @since 0.2.0
  */
 public final class LiveConfigurations implements ApplicationContextAware {
   private final LiveViews views;
@@ -112,8 +110,6 @@ public final class LiveConfigurations implements ApplicationContextAware {
    * live.await(store.kv().put("/config/limits/rate", "200").revision()).join();
    * assertEquals(200, limits.rate());
    * }</pre>
-   *
-   * @since 0.3.0
    */
   public CompletableFuture<Void> await(Revision revision) {
     return views.await(revision);

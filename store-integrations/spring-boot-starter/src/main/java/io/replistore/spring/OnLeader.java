@@ -95,8 +95,6 @@ import java.lang.annotation.Target;
  * <p><b>Early beans.</b> The annotation works in a bean cycle, and in a bean that a {@code
  * BeanPostProcessor} needs. Where Spring would bypass the proxy or ignore {@code @Scheduled}, the
  * start fails with the remedy. A single instance logs a warning instead.
- *
- * @since 0.2.0
  */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
@@ -117,8 +115,6 @@ public @interface OnLeader {
    *
    * <p>An interrupted run may have done some or all of its work, so make that idempotent with
    * {@link ScheduledRun#dueTime}.
-   *
-   * @since 0.5.0
    */
   String catchUp() default "";
 
@@ -127,8 +123,6 @@ public @interface OnLeader {
    * may contain placeholders. After that time the thread is interrupted, and another instance takes
    * over if there is one: when the call has returned, or after 10 s. The run counts as failed, and
    * is not repeated.
-   *
-   * @since 0.5.0
    */
   String runTimeout() default "";
 }

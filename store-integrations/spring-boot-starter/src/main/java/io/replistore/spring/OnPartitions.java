@@ -45,8 +45,6 @@ import java.lang.annotation.Target;
  *
  * <p>Spring's error "Only no-arg methods" means that this annotation is missing, or that the
  * application has replaced the processor of {@code @Scheduled}.
- *
- * @since 0.4.0
  */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
@@ -65,17 +63,9 @@ public @interface OnPartitions {
    */
   int count();
 
-  /**
-   * As {@link OnLeader#catchUp}, for each partition.
-   *
-   * @since 0.5.0
-   */
+  /** As {@link OnLeader#catchUp}, for each partition. */
   String catchUp() default "";
 
-  /**
-   * As {@link OnLeader#runTimeout}, for the call of one partition.
-   *
-   * @since 0.5.0
-   */
+  /** As {@link OnLeader#runTimeout}, for the call of one partition. */
   String runTimeout() default "";
 }

@@ -12,8 +12,6 @@ import io.replistore.raft.RaftStoreConfig;
  *   return config -> config.discover(Discovery.file(Path.of("/etc/orders/members")));
  * }
  * }</pre>
- *
- * @since 0.2.0
  */
 @FunctionalInterface
 public interface RaftStoreCustomizer {

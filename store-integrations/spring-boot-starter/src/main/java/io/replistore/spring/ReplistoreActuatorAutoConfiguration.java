@@ -38,11 +38,7 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 
-/**
- * Configures metrics, tracing, health and the endpoint, each if its dependencies are present.
- *
- * @since 0.2.0
- */
+/** Configures metrics, tracing, health and the endpoint, each if its dependencies are present. */
 @AutoConfiguration(
     after = ReplistoreAutoConfiguration.class,
     afterName = {

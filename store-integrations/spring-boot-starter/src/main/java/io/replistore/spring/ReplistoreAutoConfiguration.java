@@ -49,8 +49,6 @@ import org.springframework.util.ClassUtils;
  * server finishes its in-flight requests. The instance drains its worker beans, resigns its
  * leaderships and hands over its partitions. Finally the store closes, after all beans that depend
  * on it, which releases the locks that are still held.
- *
- * @since 0.2.0
  */
 @AutoConfiguration
 public class ReplistoreAutoConfiguration {

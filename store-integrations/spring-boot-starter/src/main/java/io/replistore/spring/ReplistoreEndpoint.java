@@ -24,8 +24,6 @@ import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
  * <p>The list {@code attention} includes all kinds of warnings, recent failures of jobs, and checks
  * that are incomplete. It omits the entry for an incomplete search for namespaces, which {@code
  * problems} lists on a large store and on every client.
- *
- * @since 0.2.0
  */
 @Endpoint(id = "replistore")
 public final class ReplistoreEndpoint {

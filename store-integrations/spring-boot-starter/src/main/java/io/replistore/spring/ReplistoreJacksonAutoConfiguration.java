@@ -15,8 +15,6 @@ import org.springframework.context.annotation.Configuration;
 /**
  * Configures the application's Jackson mapper to serialize the store's results and to encode stored
  * values. Spring Boot 4 uses Jackson 3, and 3.5 uses Jackson 2.
- *
- * @since 0.2.0
  */
 @AutoConfiguration(
     afterName = {

@@ -7,8 +7,6 @@ import java.util.Optional;
 /**
  * The scheduled run of an {@link OnLeader} or {@link OnPartitions} method that the calling thread
  * executes.
- *
- * @since 0.5.0
  */
 public final class ScheduledRun {
   private ScheduledRun() {}

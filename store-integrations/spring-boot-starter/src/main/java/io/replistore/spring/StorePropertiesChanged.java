@@ -47,7 +47,6 @@ import java.util.Set;
  * </ul>
  *
  * @param names the properties that were added, changed or removed
- * @since 0.3.0
  */
 public record StorePropertiesChanged(Set<String> names) {
   /** Copies the names. */

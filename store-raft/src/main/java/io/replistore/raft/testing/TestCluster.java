@@ -148,7 +148,6 @@ public final class TestCluster implements AutoCloseable {
    * @param name a valid member name that is not in use
    * @param options options for this instance only, such as its zone
    * @throws InvalidArgumentException if the name is in use
-   * @since 0.2.0
    */
   public TestMember join(String name, UnaryOperator<RaftStoreConfig.Builder> options) {
     List<String> others = members.stream().map(TestMember::name).toList();
@@ -174,11 +173,7 @@ public final class TestCluster implements AutoCloseable {
         .anyMatch(member -> member.id().name().equals(name));
   }
 
-  /**
-   * As {@link #join(String, UnaryOperator)}, without additional options.
-   *
-   * @since 0.2.0
-   */
+  /** As {@link #join(String, UnaryOperator)}, without additional options. */
   public TestMember join(String name) {
     return join(name, options -> options);
   }

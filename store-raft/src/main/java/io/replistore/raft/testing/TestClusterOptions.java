@@ -81,7 +81,6 @@ public final class TestClusterOptions {
    * Default 30 s.
    *
    * @throws InvalidArgumentException if it is not positive
-   * @since 0.4.0
    */
   public TestClusterOptions awaitTimeout(Duration duration) {
     if (duration.isNegative() || duration.isZero()) {
@@ -111,11 +110,7 @@ public final class TestClusterOptions {
         size, directory, seed, awaitTimeout, builder -> options.apply(before.apply(builder)));
   }
 
-  /**
-   * All options but those of the members, for logs.
-   *
-   * @since 0.2.0
-   */
+  /** All options but those of the members, for logs. */
   @Override
   public String toString() {
     return "TestClusterOptions["

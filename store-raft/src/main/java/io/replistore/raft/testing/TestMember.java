@@ -152,7 +152,6 @@ public final class TestMember {
    * with the old data then do not join it, and report why.
    *
    * @throws MemberStateException if it is open
-   * @since 0.2.0
    */
   public synchronized void loseDisk() {
     if (state() != State.DOWN) {

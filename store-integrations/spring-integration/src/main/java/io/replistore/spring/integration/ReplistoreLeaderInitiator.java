@@ -45,8 +45,6 @@ import org.springframework.integration.leader.event.LeaderEventPublisher;
  *       store.coordination(), new DefaultCandidate("node-a", "billing"));
  * }
  * }</pre>
- *
- * @since 0.2.0
  */
 public final class ReplistoreLeaderInitiator
     implements SmartLifecycle, DisposableBean, ApplicationEventPublisherAware {
@@ -134,8 +132,6 @@ public final class ReplistoreLeaderInitiator
    * A context that follows this instance through all its leaderships, so it can be kept. While the
    * instance does not lead, also before the start and after the stop, {@code isLeader} is false and
    * {@code yield} does nothing.
-   *
-   * @since 0.8.0
    */
   public Context getContext() {
     return context;

@@ -35,8 +35,6 @@ import org.springframework.integration.util.CheckedRunnable;
  *
  * <p>For Spring Integration 6.5 and 7. On 7, refer to it by this class or as {@code
  * LockRegistry<?>}.
- *
- * @since 0.2.0
  */
 public final class ReplistoreLockRegistry implements LockRegistry {
   /** Enough for proxies and wrappers around the registry. */
