@@ -123,7 +123,7 @@ public final class Relays implements AutoCloseable {
   }
 
   private static void start(Work work) {
-    var unused =
+    var _ =
         OwnThread.run(() -> {
           try {
             work.run();

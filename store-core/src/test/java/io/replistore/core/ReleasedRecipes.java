@@ -17,9 +17,7 @@ import io.replistore.api.config.ConfigView;
 import io.replistore.api.coordination.Claim;
 import io.replistore.api.coordination.JobHandler;
 import io.replistore.api.coordination.QueueConsumer;
-import io.replistore.api.coordination.QueueWorker;
 import io.replistore.api.coordination.Schedule;
-import io.replistore.api.coordination.ScheduledJob;
 import io.replistore.api.coordination.Session;
 import io.replistore.api.coordination.SharedQueue;
 import java.time.Duration;
@@ -87,7 +85,7 @@ public final class ReleasedRecipes {
   }
 
   private void fail(Session session, String name, Schedule schedule, int runs) {
-    try (ScheduledJob unused =
+    try (var _ =
         session.schedule(
             name,
             schedule,
@@ -108,10 +106,10 @@ public final class ReleasedRecipes {
           throw new IllegalStateException("fails on purpose");
         };
     Schedule rare = Schedule.every(INTERVAL);
-    try (ScheduledJob unused = session.schedule(REPARTITIONED, rare, fails, o -> o.partitions(2))) {
+    try (var _ = session.schedule(REPARTITIONED, rare, fails, o -> o.partitions(2))) {
       waitUntil(() -> failed.size() == 2);
     }
-    try (ScheduledJob unused = session.schedule(REPARTITIONED, rare, fails, o -> o.partitions(3))) {
+    try (var _ = session.schedule(REPARTITIONED, rare, fails, o -> o.partitions(3))) {
       waitUntil(this::hasOrigin);
     }
   }
@@ -126,7 +124,7 @@ public final class ReleasedRecipes {
     SharedQueue queue = session.queue(FORGIVING, o -> o.deliveriesMax(2));
     queue.add("item");
     CompletableFuture<Void> begun = new CompletableFuture<>();
-    try (QueueWorker unused =
+    try (var _ =
         queue.worker(
             claim -> {
               begun.complete(null);
@@ -152,7 +150,7 @@ public final class ReleasedRecipes {
   private void assertNewPartitionsInheritTheFailures() {
     assertThat(hasOrigin()).as("an origin").isTrue();
     Set<Integer> repeated = ConcurrentHashMap.newKeySet();
-    try (ScheduledJob unused =
+    try (var _ =
         store
             .coordination()
             .schedule(
@@ -203,8 +201,7 @@ public final class ReleasedRecipes {
   /** Owns the job until its failures are repaired, and returns the due times of all its runs. */
   private List<Instant> rerunFailures(String name, Schedule schedule) {
     List<Instant> runs = new CopyOnWriteArrayList<>();
-    try (ScheduledJob unused =
-        store.coordination().schedule(name, schedule, run -> runs.add(run.dueTime()))) {
+    try (var _ = store.coordination().schedule(name, schedule, run -> runs.add(run.dueTime()))) {
       admin.rerun(job(name).id(), Instant.EPOCH, LAST_TICK);
       waitUntil(() -> job(name).failures().isEmpty());
     }

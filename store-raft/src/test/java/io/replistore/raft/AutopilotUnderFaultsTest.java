@@ -45,7 +45,7 @@ class AutopilotUnderFaultsTest {
       Random random = new Random(seed);
       CompletableFuture<Void> writing = CompletableFuture.runAsync(() -> write(cluster));
       for (int i = 1; i < SIZE; i++) {
-        TestMember unused = cluster.join("n-" + i);
+        TestMember _ = cluster.join("n-" + i);
         disturb(cluster, random);
       }
       calm(cluster);
@@ -92,7 +92,7 @@ class AutopilotUnderFaultsTest {
     cluster.network().heal();
     for (TestMember member : cluster.members()) {
       if (!member.isUp()) {
-        ReplicatedStore unused = member.restart();
+        ReplicatedStore _ = member.restart();
       }
     }
   }

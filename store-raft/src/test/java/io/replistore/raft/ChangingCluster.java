@@ -206,7 +206,7 @@ public final class ChangingCluster implements AutoCloseable {
   /** Opens a new member and adds it as a voter through {@code by}. */
   public ReplicatedStore add(String by, String member) {
     ReplicatedStore store = start(member);
-    List<Member> unused = membership(by).add(id(member), address(member), LONG);
+    List<Member> _ = membership(by).add(id(member), address(member), LONG);
     return store;
   }
 

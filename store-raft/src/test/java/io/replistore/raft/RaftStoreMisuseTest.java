@@ -114,7 +114,7 @@ class RaftStoreMisuseTest {
     assertDoesNotWaitForItself((store, closed) -> {
       Revision next = store.status().revision().next();
       // If the future were already complete, this thread would run the action.
-      CompletableFuture<?> unused =
+      var _ =
           store
               .async()
               .kv()

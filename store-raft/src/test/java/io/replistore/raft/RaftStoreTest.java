@@ -145,7 +145,7 @@ class RaftStoreTest {
   void grant_onAFollower_isKeptAliveAndExpiresEverywhere() {
     try (TestCluster cluster = calm()) {
       ReplicatedStore follower = cluster.followers().get(0).store();
-      Lease unused = grantAndKeepAlive(follower, Duration.ofSeconds(30));
+      Lease _ = grantAndKeepAlive(follower, Duration.ofSeconds(30));
       // On a busy machine this lease may expire meanwhile.
       Lease brief =
           await()

@@ -175,7 +175,7 @@ class ServiceDrainTest {
             },
             o -> o.drainTimeout(LONGER_THAN_THE_TEST)));
 
-    CompletableFuture<?> unused = CompletableFuture.runAsync(() -> queue.add("item"));
+    var _ = CompletableFuture.runAsync(() -> queue.add("item"));
 
     closed.get();
   }

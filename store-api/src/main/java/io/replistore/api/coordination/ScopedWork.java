@@ -24,7 +24,7 @@ final class ScopedWork {
             return;
           }
           CompletableFuture<T> done = result.isDone() ? result : start(work, held);
-          CompletableFuture<?> unusedToo =
+          var _ =
               done.handle((value, failed) -> held)
                   .thenCompose(release)
                   .thenCompose(released -> done)
@@ -38,7 +38,7 @@ final class ScopedWork {
       Function<? super H, ? extends CompletionStage<T>> work, H held) {
     CompletableFuture<T> done = new CompletableFuture<>();
     try {
-      CompletionStage<?> unused =
+      var _ =
           Objects.requireNonNull(work.apply(held), "the work returned null instead of a stage")
               .whenComplete((value, failure) -> complete(done, value, failure));
     } catch (Throwable e) {

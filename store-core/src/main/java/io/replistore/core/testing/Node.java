@@ -73,7 +73,7 @@ final class Node {
     log = environment.log();
     storage = new SnapshotStorage(data, log::leaderData);
     MemoryBudget memory = environment.settings().memory();
-    try (ThreadFailures.Scope unused = failures.enter()) {
+    try (var _ = failures.enter()) {
       state =
           new LocalState(
               id,
@@ -99,7 +99,7 @@ final class Node {
     Replication replication =
         new Replication(
             proposal -> log.propose(this, proposal), timeout -> barrier(), () -> leases, cluster);
-    try (ThreadFailures.Scope unused = failures.enter()) {
+    try (var _ = failures.enter()) {
       WritePath writes =
           new WritePath(
               state,

@@ -14,7 +14,7 @@ final class RemoteResponse<T> extends CompletableFuture<T> {
   /** Completes as {@code response} does. */
   static <T> CompletableFuture<T> of(CompletableFuture<T> response) {
     RemoteResponse<T> remote = new RemoteResponse<>();
-    CompletableFuture<?> unused =
+    var _ =
         response.whenComplete((value, failure) -> {
           if (failure == null) {
             remote.complete(value);

@@ -126,7 +126,7 @@ final class SharedLog implements AutoCloseable {
 
   /** Changes the cluster, lets followers catch up if they can now, and notifies the listeners. */
   private void change(Runnable action) {
-    boolean unused =
+    boolean _ =
         exclusively(() -> {
           action.run();
           running().filter(this::isReachedBy).forEach(Node::catchUp);
@@ -184,7 +184,7 @@ final class SharedLog implements AutoCloseable {
         } else if (follower.equals(origin)) {
           outcome = follower.apply(entry);
         } else {
-          Outcome unused = follower.apply(entry);
+          Outcome _ = follower.apply(entry);
         }
       }
       return CompletableFuture.completedFuture(outcome);
@@ -220,7 +220,7 @@ final class SharedLog implements AutoCloseable {
   void loseQuorum() {
     change(() -> {
       // A real leader writes the replicated clock every second.
-      CompletableFuture<?> unused = commit(leader, CLOCK_ONLY, null);
+      var _ = commit(leader, CLOCK_ONLY, null);
       hasQuorum = false;
       lessor.demote();
     });
@@ -273,7 +273,7 @@ final class SharedLog implements AutoCloseable {
   }
 
   private void commitOrThrow(Command command) {
-    Result unused = BlockingCalls.forWrite(commit(leader, command, null), Result.class);
+    Result _ = BlockingCalls.forWrite(commit(leader, command, null), Result.class);
   }
 
   InMemoryStorage leaderData() {

@@ -98,7 +98,7 @@ public final class TestStore implements AutoCloseable {
           "ticker", ticker.getClass().getName(), "must be a ManualTicker in a TestStore");
     }
     TestStore opened = new TestStore(clock, chosen);
-    TestInstance unused = opened.instance(FIRST);
+    TestInstance _ = opened.instance(FIRST);
     return opened;
   }
 

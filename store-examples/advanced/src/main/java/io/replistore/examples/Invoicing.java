@@ -29,7 +29,7 @@ public final class Invoicing implements AutoCloseable {
 
   /** Sends invoices in the background until {@link #close}. */
   public void start() {
-    var unused = executor.scheduleWithFixedDelay(this::sendNext, 0, 1, TimeUnit.SECONDS);
+    var _ = executor.scheduleWithFixedDelay(this::sendNext, 0, 1, TimeUnit.SECONDS);
   }
 
   private void sendNext() {

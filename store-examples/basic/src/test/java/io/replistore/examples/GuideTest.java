@@ -59,7 +59,7 @@ class GuideTest {
   void clusterOfThree_readsOnEveryMember(@TempDir Path directory) {
     String[] args = {directory.toString()};
     try (DatagramSocket ports = NamedPorts.take(7400)) {
-      assertThat(CapturedOutput.ofMain(unused -> ClusterOfThree.main(args)))
+      assertThat(CapturedOutput.ofMain(_ -> ClusterOfThree.main(args)))
           .containsExactly("100", "100");
     }
   }

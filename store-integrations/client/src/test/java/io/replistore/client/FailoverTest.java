@@ -84,7 +84,7 @@ class FailoverTest {
         served.client(o -> o.requestTimeout(Duration.ofMinutes(1)).sessionTtl(ttl));
     HeldLock lock = client.coordination().lock("l").lock(Duration.ofMinutes(1));
     Received received = new Received();
-    var unused = client.watch().prefix("/k/", received);
+    var _ = client.watch().prefix("/k/", received);
     long first = putOnce(client, "/k/1");
     TestMember used = served.memberOf(client);
 
@@ -107,7 +107,7 @@ class FailoverTest {
     ReplicatedStore client = served.client(o -> o);
     HeldLock lock = client.coordination().lock("l").lock(Duration.ofMinutes(1));
     Received received = new Received();
-    var unused = client.watch().prefix("/k/", received);
+    var _ = client.watch().prefix("/k/", received);
     List<Long> written = new ArrayList<>();
 
     for (TestMember member : served.cluster().members()) {
@@ -134,10 +134,9 @@ class FailoverTest {
   void quorumIsLost_watchResumes_sessionIsLostOnce() {
     ReplicatedStore client = served.client(o -> o.sessionTtl(Duration.ofSeconds(3)));
     List<LossReason> losses = new CopyOnWriteArrayList<>();
-    var unusedSubscription =
-        client.coordination().lock("l").lock(Duration.ofMinutes(1)).onLost(losses::add);
+    var _ = client.coordination().lock("l").lock(Duration.ofMinutes(1)).onLost(losses::add);
     Received received = new Received();
-    var unused = client.watch().prefix("/k/", received);
+    var _ = client.watch().prefix("/k/", received);
     long before = putOnce(client, "/k/1");
     TestMember survivor = served.memberOf(client);
     List<TestMember> others =

@@ -89,8 +89,7 @@ class RemoteStoreTest {
   void listenersAndDependentStages_mayBlock() {
     ReplicatedStore client = client(Server.Kind.GATEWAY);
     CompletableFuture<String> inListener = new CompletableFuture<>();
-    var unused =
-        client.watch().key("k", signal -> inListener.complete(client.kv().get("k").utf8()));
+    var _ = client.watch().key("k", signal -> inListener.complete(client.kv().get("k").utf8()));
 
     CompletableFuture<String> inStage =
         client
@@ -107,9 +106,9 @@ class RemoteStoreTest {
   void close_releasesLocks_endsWatchers_andRejectsRequests() {
     Server server = closing(Server.Kind.GATEWAY.start());
     ReplicatedStore client = closing(Server.ready(server.config().name("closing")));
-    var unusedLock = client.coordination().lock("l").lock(Duration.ofMinutes(1));
+    var _ = client.coordination().lock("l").lock(Duration.ofMinutes(1));
     Received received = new Received();
-    var unused = client.watch().key("k", received);
+    var _ = client.watch().key("k", received);
 
     client.close();
 
@@ -189,7 +188,7 @@ class RemoteStoreTest {
         closing(Server.ready(RemoteStoreConfig.builder().endpoints(proxy.url())));
     HeldLock lock = client.coordination().lock("l").lock(Duration.ofMinutes(1));
     Received received = new Received();
-    var unused = client.watch().prefix("/k/", received);
+    var _ = client.watch().prefix("/k/", received);
     LiveView view = client.watch().view(KeyRange.prefix("/k/"));
     client.kv().put("/k/old", "1");
     view.await(client.kv().put("/k/old", "2").revision()).join();
@@ -217,7 +216,7 @@ class RemoteStoreTest {
     Received future = new Received();
     Watcher watcher = client.watch().key("quiet", quiet);
     Revision now = client.kv().put("k", "1").revision();
-    var unused = client.watch().key("k", o -> o.from(now.next().next()), future);
+    var _ = client.watch().key("k", o -> o.from(now.next().next()), future);
 
     watcher.requestProgress();
 
@@ -235,7 +234,7 @@ class RemoteStoreTest {
     CompletableFuture<Void> mayReturn = new CompletableFuture<>();
     Received slow = new Received();
     Received suspended = new Received();
-    var unused =
+    var _ =
         client
             .watch()
             .key(
@@ -273,7 +272,7 @@ class RemoteStoreTest {
         .isInstanceOf(ResponseTooLargeException.class);
     assertThat(client.kv().stream(KeyRange.prefix("/k/")).count()).isEqualTo(12);
     CompletableFuture<WatchSignal> first = new CompletableFuture<>();
-    var unused = client.watch().prefix("/k/", WatchOptions::withPrevious, first::complete);
+    var _ = client.watch().prefix("/k/", WatchOptions::withPrevious, first::complete);
     client.kv().delete(KeyRange.closedOpen("/k/10", "/k/16"));
     assertThat(first.join().events())
         .hasSize(6)
@@ -291,7 +290,7 @@ class RemoteStoreTest {
       Received received = new Received();
       writer.kv().put(key, "earlier");
 
-      var unused = client.watch().key(key, received);
+      var _ = client.watch().key(key, received);
 
       received.awaitRevisions(List.of(writer.kv().put(key, "later").revision().value()));
     }
@@ -338,7 +337,7 @@ class RemoteStoreTest {
             .toList();
     Received received = new Received();
 
-    var unused = client.watch().key("k", o -> o.from(Revision.of(1)), received);
+    var _ = client.watch().key("k", o -> o.from(Revision.of(1)), received);
 
     received.awaitRevisions(written);
   }

@@ -182,7 +182,7 @@ class UsersTest {
 
     for (int round = 0; round < 5; round++) {
       Received received = new Received();
-      var unused = client.watch().prefix("/app/", received);
+      var _ = client.watch().prefix("/app/", received);
       watchers.put(received, written.size());
       List<CompletableFuture<PutResult>> puts =
           IntStream.range(0, 50).mapToObj(i -> client.async().kv().put("/app/" + i, "v")).toList();
@@ -211,7 +211,7 @@ class UsersTest {
 
     client.coordination().topic("t", Codec.utf8()).publish("m");
     Revision revision = client.kv().put("/app/k", "v").revision();
-    var unused = client.watch().prefix("/other/", denied);
+    var _ = client.watch().prefix("/other/", denied);
 
     assertThat(client.watch().view(KeyRange.prefix("/app/")).await(revision).join().size())
         .isEqualTo(1);
@@ -312,7 +312,7 @@ class UsersTest {
     LiveView view = client.watch().view(KeyRange.prefix("/app/"));
     List<String> messages = new CopyOnWriteArrayList<>();
     var topic = recipes.topic("t", Codec.utf8());
-    var unused =
+    var _ =
         topic.subscribe(
             TopicStart.oldest(),
             new TopicListener<>() {

@@ -382,7 +382,7 @@ class ApplicationBrowserTest {
     instance.campaign("scheduler", member.name());
     instance.participate("orders", member.name());
     instance.lock("export/" + member.name());
-    var unused = member.store().coordination().lock("invoices").lockAsync(Duration.ofHours(1));
+    var _ = member.store().coordination().lock("invoices").lockAsync(Duration.ofHours(1));
   }
 
   private void plantProblems() {

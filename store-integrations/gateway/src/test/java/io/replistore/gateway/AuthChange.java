@@ -58,7 +58,7 @@ enum AuthChange {
 
   void apply(Login root) {
     AuthBlockingStub auth = root.auth();
-    Object unused =
+    Object _ =
         switch (this) {
           case AUTH_ENABLED -> auth.authEnable(AuthEnableRequest.getDefaultInstance());
           case USER_DELETED ->

@@ -216,7 +216,7 @@ final class FullBudgetsProcess {
             note(Row.COMMIT_EVENTS, events.events().stream().anyMatch(e -> bytesOf(e) > max));
           }
         };
-    var unused = member.watch().prefix(key, o -> o.withPrevious(), listener);
+    var _ = member.watch().prefix(key, o -> o.withPrevious(), listener);
     repeat(() -> member.kv().put(Bytes.utf8(key), value));
   }
 
@@ -229,7 +229,7 @@ final class FullBudgetsProcess {
   private void watchSlowly(ReplicatedStore member) {
     int watchers = 15;
     for (int i = 0; i < watchers; i++) {
-      var unused = member.watch().prefix("l", signal -> attempt(() -> isOverWithin(1_000)));
+      var _ = member.watch().prefix("l", signal -> attempt(() -> isOverWithin(1_000)));
     }
     if (members.indexOf(member) > 0) { // the gateway's watchers would count too
       repeat(() -> note(Row.WATCH_EVENTS, member.monitoring().watchersBehind() >= watchers));

@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.Cluster;
-import io.replistore.api.cluster.Subscription;
 import io.replistore.gateway.service.flow.DelayedExecutor;
 import io.replistore.gateway.service.members.MemberMetadata;
 import io.replistore.gateway.shaded.etcd.AuthPb.AuthUserAddRequest;
@@ -107,7 +106,7 @@ final class ReleasedUsers {
   private static void publishClientUrls(ReplicatedStore store) {
     ScheduledThreadPoolExecutor threads = new ScheduledThreadPoolExecutor(1);
     EtcdIds identity = new EtcdIds(store.cluster().name(), store.cluster().self());
-    try (Subscription unused =
+    try (var _ =
         new MemberMetadata(store, identity, Duration.ZERO)
             .follow(
                 () -> List.of("http://d:2379", "https://d:2479"),

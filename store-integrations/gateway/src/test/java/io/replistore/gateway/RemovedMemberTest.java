@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 @NeedsSockets
 class RemovedMemberTest {
   private static void remove(TestCluster cluster, MemberId member) {
-    List<Member> unused = cluster.leader().store().cluster().membership().remove(member);
+    List<Member> _ = cluster.leader().store().cluster().membership().remove(member);
   }
 
   @Test

@@ -166,7 +166,7 @@ public final class ReplistoreLockProvider implements ExtensibleLockProvider, Aut
       revoke(lock.lease());
     } else {
       Compare isUnchanged = Compare.modRevision(lock.key()).isEqualTo(lock.modRevision());
-      var unused = store.txn().when(isUnchanged).then(Op.delete(lock.key())).commit();
+      var _ = store.txn().when(isUnchanged).then(Op.delete(lock.key())).commit();
     }
   }
 
@@ -223,7 +223,7 @@ public final class ReplistoreLockProvider implements ExtensibleLockProvider, Aut
         revokeLater(name, lease);
         throw e;
       }
-      var unused = retries.now(name, () -> revoke(lease));
+      var _ = retries.now(name, () -> revoke(lease));
       return Optional.empty();
     }
   }
@@ -267,7 +267,7 @@ public final class ReplistoreLockProvider implements ExtensibleLockProvider, Aut
         if (millis > 0) {
           Duration rest = Duration.ofMillis(millis);
           Instant until = lockConfiguration.getLockAtLeastUntil();
-          var unused = move(LockValue.finished(self, until, rest), rest);
+          var _ = move(LockValue.finished(self, until, rest), rest);
         }
         revokeAll();
       });
@@ -310,7 +310,7 @@ public final class ReplistoreLockProvider implements ExtensibleLockProvider, Aut
     }
 
     private void release(Runnable requests) {
-      CompletableFuture<?> unused =
+      var _ =
           retries
               .now(name, requests)
               .thenRun(() -> {

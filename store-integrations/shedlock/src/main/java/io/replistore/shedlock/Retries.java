@@ -60,7 +60,7 @@ final class Retries {
         log.info("retrying a release in the background lock={} cause=\"{}\"", lock, e.toString());
       }
       long next = Math.min(2 * delay, DELAY_MAX_MILLIS);
-      var unused =
+      var _ =
           executor.schedule(() -> attempt(lock, release, next, done), delay, TimeUnit.MILLISECONDS);
       return;
     } catch (RuntimeException e) {

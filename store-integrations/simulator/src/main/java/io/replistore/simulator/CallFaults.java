@@ -79,7 +79,7 @@ final class CallFaults implements ApiBoundary.Interceptor {
       return future;
     }
     LateFuture result = new LateFuture();
-    var unusedForward =
+    var _ =
         future.whenComplete((value, failure) -> {
           Throwable thrown = failure != null ? failure : inject(call).orElse(null);
           if (thrown != null) {
@@ -92,7 +92,7 @@ final class CallFaults implements ApiBoundary.Interceptor {
           }
         });
     // Cancelling an acquisition, or letting it time out, withdraws it.
-    var unusedBackward = result.whenComplete((value, failure) -> future.cancel(false));
+    var _ = result.whenComplete((value, failure) -> future.cancel(false));
     return result;
   }
 
@@ -124,9 +124,9 @@ final class CallFaults implements ApiBoundary.Interceptor {
   private static void release(@Nullable Object value) {
     Object held = value instanceof Optional<?> optional ? optional.orElse(null) : value;
     if (held instanceof HeldLock lock) {
-      var unused = lock.closeAsync();
+      var _ = lock.closeAsync();
     } else if (held instanceof HeldPermits permits) {
-      var unused = permits.closeAsync();
+      var _ = permits.closeAsync();
     }
   }
 

@@ -77,7 +77,7 @@ final class Launch implements LaunchHooks.Observer {
   @Override
   public void beforeBuild(RaftStoreConfig.Builder builder) {
     if (!isOpen) {
-      var unused = options.apply(builder);
+      var _ = options.apply(builder);
     }
   }
 

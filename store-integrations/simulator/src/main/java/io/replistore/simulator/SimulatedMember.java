@@ -67,7 +67,7 @@ public final class SimulatedMember extends SimulatedProcess {
   }
 
   void onOpened(ReplicatedStore opened) {
-    var unused =
+    var _ =
         opened
             .cluster()
             .addListener((leader, term) -> {
@@ -131,7 +131,7 @@ public final class SimulatedMember extends SimulatedProcess {
       AutoCloseable closing = launched == null ? open : launched;
       isStopping = true;
       simulation.note(name() + " closes its " + (launched == null ? "store" : "application"));
-      var unused =
+      var _ =
           call(() -> {
             closing.close();
             return closing;

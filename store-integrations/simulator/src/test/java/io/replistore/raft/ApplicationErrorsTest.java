@@ -56,7 +56,7 @@ class ApplicationErrorsTest {
   @Test
   void certificateSupplierThrowsError_memberKeepsRunning() {
     try (ReplicatedStore store = RaftStore.open(config().build())) {
-      var unused = store.monitoring().monitorCertificates("web", this::failAfterFirstCall);
+      var _ = store.monitoring().monitorCertificates("web", this::failAfterFirstCall);
       assertKeepsPolling(store);
     }
   }
@@ -72,7 +72,7 @@ class ApplicationErrorsTest {
                 (proxy, method, arguments) -> failAfterFirstCall());
     try (ReplicatedStore store = RaftStore.open(config().build())) {
       store.kv().put("ready", "1");
-      var unused =
+      var _ =
           store
               .watch()
               .watch(

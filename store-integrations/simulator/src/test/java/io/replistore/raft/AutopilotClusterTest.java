@@ -65,7 +65,7 @@ class AutopilotClusterTest {
       b.store().cluster().awaitReady(LONG);
       assertThat(voters(cluster)).containsExactly("a");
 
-      TestMember unused = cluster.join("c");
+      TestMember _ = cluster.join("c");
       awaitVoters(cluster, "a", "b", "c");
       await().atMost(LONG).until(() -> autopilotStatus(cluster).failureTolerance() == 1);
     }
@@ -74,7 +74,7 @@ class AutopilotClusterTest {
   @Test
   void stop_voterPermanently_aLearnerTakesItsPlace() {
     try (TestCluster cluster = open(3, 3)) {
-      TestMember unused = cluster.join("d");
+      TestMember _ = cluster.join("d");
       await().atMost(LONG).until(() -> autopilotStatus(cluster).members().size() == 4);
       cluster.leader().stop();
 
@@ -95,7 +95,7 @@ class AutopilotClusterTest {
   @Test
   void restart_voterThatWasRemoved_isAdmittedAgainWithItsData() {
     try (TestCluster cluster = open(3, 3)) {
-      TestMember unused = cluster.join("d");
+      TestMember _ = cluster.join("d");
       awaitMembers(cluster, "a", "b", "c", "d");
       TestMember away = cluster.followers().get(0);
       away.stop();
@@ -125,7 +125,7 @@ class AutopilotClusterTest {
   @Test
   void leave_voter_anotherGetsItsVote() {
     try (TestCluster cluster = open(3, 3)) {
-      TestMember unused = cluster.join("d");
+      TestMember _ = cluster.join("d");
       awaitMembers(cluster, "a", "b", "c", "d");
       await().atMost(LONG).until(() -> cluster.member("d").store().cluster().isReady());
 
@@ -194,7 +194,7 @@ class AutopilotClusterTest {
     try (TestCluster cluster = TestCluster.open()) {
       Membership membership = cluster.leader().store().cluster().membership();
       String behindTheName = membership.list().get(0).address().replaceFirst("^[^.]+", "");
-      TestMember unused = cluster.join("d", o -> o.neverVotes());
+      TestMember _ = cluster.join("d", o -> o.neverVotes());
       await().atMost(LONG).until(() -> !autopilotStatus(cluster).waiting().isEmpty());
 
       MemberId d = MemberId.of("d");
@@ -241,7 +241,7 @@ class AutopilotClusterTest {
   @Test
   void restart_rolling_changesNothing() {
     try (TestCluster cluster = open(3, 3, LONG)) {
-      TestMember unused = cluster.join("d");
+      TestMember _ = cluster.join("d");
       awaitMembers(cluster, "a", "b", "c", "d");
       for (TestMember member : cluster.members()) {
         member.stop();
@@ -256,7 +256,7 @@ class AutopilotClusterTest {
   @Test
   void restart_removedFounderWithoutItsDisk_isAdmitted() {
     try (TestCluster cluster = open(3, 3)) {
-      TestMember unused = cluster.join("d");
+      TestMember _ = cluster.join("d");
       awaitMembers(cluster, "a", "b", "c", "d");
       cluster.leader().store().kv().put("/k", "v");
       cluster.member("a").stop();
@@ -273,7 +273,7 @@ class AutopilotClusterTest {
   void zone_allVotersInOne_oneOfAnotherGetsAVote() {
     try (TestCluster cluster = open(1, 3)) {
       for (String name : List.of("b", "c", "d")) {
-        TestMember unused = cluster.join(name, o -> name.equals("d") ? o.zone("west") : o);
+        TestMember _ = cluster.join(name, o -> name.equals("d") ? o.zone("west") : o);
       }
       awaitVoters(cluster, "a", "b", "d");
     }
@@ -285,7 +285,7 @@ class AutopilotClusterTest {
   @Test
   void loseDisk_oneAfterTheOther_losesNoData() {
     try (TestCluster cluster = open(3, 3)) {
-      TestMember unused = cluster.join("d");
+      TestMember _ = cluster.join("d");
       awaitMembers(cluster, "a", "b", "c", "d");
       cluster.leader().store().kv().put("/k", "v");
       for (TestMember member : cluster.members()) {

@@ -268,7 +268,7 @@ class BestCopyTest {
       Files.delete(root.resolve(name + "/meta/vote"));
       start(name);
     }
-    var unused = RaftRecovery.forceNewCluster(names.config("a").build(), root.resolve("a"));
+    var _ = RaftRecovery.forceNewCluster(names.config("a").build(), root.resolve("a"));
     start("a");
     await().atMost(LONG).until(() -> open.get("a").cluster().members().size() == 1);
     put("a", "paid");

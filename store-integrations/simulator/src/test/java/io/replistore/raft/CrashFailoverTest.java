@@ -305,7 +305,7 @@ class CrashFailoverTest {
   private CompletableFuture<Duration> lifetimeOf(String key) {
     Duration began = simulation.elapsed();
     CompletableFuture<Duration> lifetime = new CompletableFuture<>();
-    var unused =
+    var _ =
         followers
             .get(0)
             .store()

@@ -8,11 +8,9 @@ import io.replistore.api.Revision;
 import io.replistore.api.StoreLimits;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.TimingListener;
-import io.replistore.api.coordination.HeldLock;
 import io.replistore.api.kv.PutResult;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.api.watch.WatchSignal;
-import io.replistore.api.watch.Watcher;
 import io.replistore.raft.internal.io.jraft.GuardedNode;
 import io.replistore.raft.internal.io.jraft.NodeProgress;
 import io.replistore.raft.internal.io.jraft.WithheldPromises;
@@ -87,7 +85,7 @@ class EarlyCommitClusterTest {
   @Test
   void puts_leaderAppliesSlowly_areSlowedDownInsteadOfRejected() {
     start(3, config -> config.limits(StoreLimits.builder().pendingRequestsMax(4).build()));
-    var unused =
+    var _ =
         leader
             .store()
             .monitoring()
@@ -179,7 +177,7 @@ class EarlyCommitClusterTest {
   void put_onAFollower_reachesAListenerOnTheOtherFollowerInOneRoundTrip() {
     start(3);
     CompletableFuture<Duration> received = new CompletableFuture<>();
-    try (Watcher unused =
+    try (var _ =
         others
             .get(0)
             .store()
@@ -359,7 +357,7 @@ class EarlyCommitClusterTest {
 
   private Duration timeOfLock() {
     Duration began = simulation.elapsed();
-    try (HeldLock unused = writer.store().coordination().lock("l").lock(Duration.ofSeconds(5))) {
+    try (var _ = writer.store().coordination().lock("l").lock(Duration.ofSeconds(5))) {
       return simulation.elapsed().minus(began);
     }
   }

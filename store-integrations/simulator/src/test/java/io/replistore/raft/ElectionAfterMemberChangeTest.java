@@ -40,7 +40,7 @@ class ElectionAfterMemberChangeTest {
     forget(cluster, membership, "b");
     c.store().kv().put("k", "acknowledged");
     simulation.network().isolate(c);
-    var unused = c.store().async().kv().put("other", "only in the log of c");
+    var _ = c.store().async().kv().put("other", "only in the log of c");
     simulation.sleep(Duration.ofMillis(50));
 
     c.kill();
@@ -84,7 +84,7 @@ class ElectionAfterMemberChangeTest {
     cluster.awaitHealthy();
     Duration delay = Duration.ofMillis(100);
     simulation.network().delay(d, a, delay, delay);
-    var unused = simulation.process("operator", p -> store.cluster().membership().promote(D));
+    var _ = simulation.process("operator", p -> store.cluster().membership().promote(D));
     // Writes wait for d as soon as the Raft configuration has it as a voter.
     CompletableFuture<?> write;
     do {
@@ -93,7 +93,7 @@ class ElectionAfterMemberChangeTest {
     } while (write.isDone());
 
     a.disk().fill();
-    var unusedToo = store.async().kv().put("k", "only in the log of d");
+    var _ = store.async().kv().put("k", "only in the log of d");
     simulation.sleep(Duration.ofMillis(30));
     a.kill();
     cluster.heal();

@@ -176,7 +176,7 @@ class KeyTtlClockTest {
     boolean hasTtl = options.apply(PutOptions.DEFAULT).ttl().isPresent();
     for (int i = 0; i < 15 * writers; i++) {
       String key = "/during/" + i;
-      var unused =
+      var _ =
           leader.call(() ->
               leader
                   .store()

@@ -135,7 +135,7 @@ class StartTest {
   void logEndsInEntriesThatWereNeverCommitted_theyAreNotReplayed() {
     Revision written = write(10);
     simulation.network().isolate(leader);
-    var unused = leader.call(() -> leader.store().async().kv().put("lost", "never committed"));
+    var _ = leader.call(() -> leader.store().async().kv().put("lost", "never committed"));
     simulation.sleep(Duration.ofMillis(200));
     Internals.crash(leader, false);
 

@@ -45,7 +45,7 @@ class CallFaultsTest {
     for (Map.Entry<String, Callable<?>> call : calls(store).entrySet()) {
       Duration start = simulation.elapsed();
       try {
-        var unused = call.getValue().call();
+        var _ = call.getValue().call();
       } catch (IndeterminateException | CompletionException e) {
         assertThat(e instanceof CompletionException ? e.getCause() : e)
             .isInstanceOf(IndeterminateException.class);
@@ -61,7 +61,7 @@ class CallFaultsTest {
   /** Starts {@code work} in the only member, once the faults have begun. */
   private static void startSoon(SimulatedCluster cluster, Callable<?> work) {
     SimulatedMember member = cluster.leader();
-    var unused =
+    var _ =
         CompletableFuture.runAsync(
             () -> member.call(work), CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS));
   }

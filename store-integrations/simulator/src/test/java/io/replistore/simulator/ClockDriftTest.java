@@ -50,7 +50,7 @@ class ClockDriftTest {
     for (int round = 0; round < 4; round++) {
       SimulatedMember leader = cluster.leader();
       SimulatedMember other = cluster.members().stream().filter(m -> m != leader).findAny().get();
-      var unused = leader.store().kv().get("key");
+      var _ = leader.store().kv().get("key");
       simulation.network().partition(List.of(leader));
       var write =
           other

@@ -31,7 +31,7 @@ class MemberDurabilityTest {
       killAt(process, sync);
 
       process.restart();
-      var unused = process.call(() -> open(process).kv().put("key", "value"));
+      var _ = process.call(() -> open(process).kv().put("key", "value"));
       process.end("loses power", true);
 
       process.restart();
@@ -43,7 +43,7 @@ class MemberDurabilityTest {
   @Simulated(seeds = 5)
   void keptData_afterAPowerFailure_hasItsIdentity(Simulation simulation) throws IOException {
     SimulatedProcess process = simulation.process("p", self -> {});
-    var unused = process.call(() -> open(process).kv().put("key", "value"));
+    var _ = process.call(() -> open(process).kv().put("key", "value"));
     process.kill();
     process.restart();
     Path data = config(process).dataDirectory();
@@ -84,7 +84,7 @@ class MemberDurabilityTest {
   void damageReport_afterAnotherDiskWasLost_isAllowed(Simulation simulation) throws IOException {
     simulation.checkInvariants();
     SimulatedProcess process = simulation.process("p", self -> {});
-    var unused = process.call(() -> open(process).kv().put("key", "value"));
+    var _ = process.call(() -> open(process).kv().put("key", "value"));
     process.kill();
     Files.delete(config(process).dataDirectory().resolve("meta/vote"));
     SimulatedProcess other = simulation.process("other", self -> {});
@@ -109,7 +109,7 @@ class MemberDurabilityTest {
             new CompletableFuture<>().join();
           }
         });
-    var unused =
+    var _ =
         process.call(() -> {
           Thread writer = new Thread(() -> write(open(process)));
           writer.start();

@@ -202,7 +202,7 @@ class PowerFailureTest {
   }
 
   private static void run(SimulatedProcess process, Work work) {
-    var unused =
+    var _ =
         process.call(() -> {
           work.run();
           return work;

@@ -59,7 +59,7 @@ class SimulatedClusterTest {
   void put_isAppendedOnTheNetworkThread(Simulation simulation) {
     SimulatedMember leader = simulation.cluster().leader();
     leader.stallThreads(Duration.ofMillis(500));
-    var unused = leader.call(() -> keepWriting(leader));
+    var _ = leader.call(() -> keepWriting(leader));
 
     await()
         .pollInterval(Duration.ofMillis(100))

@@ -29,7 +29,7 @@ class SimulatedProcessTest {
   private final AtomicInteger ticks = new AtomicInteger();
 
   private void tick(ScheduledExecutorService timer) {
-    var unused = timer.scheduleWithFixedDelay(ticks::incrementAndGet, 1, 1, SECONDS);
+    var _ = timer.scheduleWithFixedDelay(ticks::incrementAndGet, 1, 1, SECONDS);
   }
 
   @Test
@@ -167,7 +167,7 @@ class SimulatedProcessTest {
   @Test
   void call_processIsKilledMeanwhile_throws(Simulation simulation) {
     SimulatedProcess process = simulation.process("p", self -> {});
-    var unused = Executors.newScheduledThreadPool(1).schedule(process::kill, 1, SECONDS);
+    var _ = Executors.newScheduledThreadPool(1).schedule(process::kill, 1, SECONDS);
 
     assertThatThrownBy(() -> process.call(new CompletableFuture<>()::get))
         .isInstanceOf(ProcessDownException.class)

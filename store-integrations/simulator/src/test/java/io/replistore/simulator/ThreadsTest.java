@@ -114,7 +114,7 @@ class ThreadsTest {
   @Test
   void timers_ofTheJdk_fireInSimulatedTime() throws Exception {
     CountDownLatch fired = new CountDownLatch(3);
-    var unused = Executors.newScheduledThreadPool(1).schedule(fired::countDown, 1, MINUTES);
+    var _ = Executors.newScheduledThreadPool(1).schedule(fired::countDown, 1, MINUTES);
     CompletableFuture.delayedExecutor(2, MINUTES).execute(fired::countDown);
     new Timer()
         .schedule(
@@ -159,7 +159,7 @@ class ThreadsTest {
   @Test
   void spinLoop_waitsForASleepingThread_ends() {
     AtomicInteger flag = new AtomicInteger();
-    var unused = Executors.newScheduledThreadPool(1).schedule(flag::incrementAndGet, 1, SECONDS);
+    var _ = Executors.newScheduledThreadPool(1).schedule(flag::incrementAndGet, 1, SECONDS);
 
     while (flag.get() == 0) {
       Thread.onSpinWait();

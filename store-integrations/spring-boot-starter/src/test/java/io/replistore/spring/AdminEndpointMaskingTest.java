@@ -116,7 +116,7 @@ class AdminEndpointMaskingTest {
   void maskedKeys_areNotRevealedByCursorsOrPrefixes() {
     EXPOSED.run(context -> {
       for (String prefix : List.of("/order/ab/", "/order/ab-c/")) {
-        var unused = context.getBean(Coordination.class).config(prefix, values -> 1);
+        var _ = context.getBean(Coordination.class).config(prefix, values -> 1);
       }
       String view = "configurations";
       assertThat(
@@ -142,7 +142,7 @@ class AdminEndpointMaskingTest {
         .run(context -> {
           ReplicatedStore inner = context.getBean(ReplicatedStore.class).namespace("/secret");
           inner.kv().put("/db/url", "hunter2");
-          var unused = inner.coordination().config("/db/", values -> values.text("url", ""));
+          var _ = inner.coordination().config("/db/", values -> values.text("url", ""));
           assertThat(
                   get(context, 200, "values", Map.of("namespace", "/secret", "prefix", "/db/"))
                       .toString())

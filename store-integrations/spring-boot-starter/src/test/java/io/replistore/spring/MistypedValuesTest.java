@@ -34,7 +34,7 @@ class MistypedValuesTest extends StoredPropertiesFixture {
 
     @Autowired
     void check(Environment unused) throws UnsupportedEncodingException {
-      var ignored = "".getBytes(mail.charset());
+      var _ = "".getBytes(mail.charset());
     }
   }
 

@@ -165,7 +165,7 @@ class SslBundleTest {
             .tls(new GatewayTls(files::sslContext, false))
             .build();
     try (ReplicatedStore server = InMemoryStore.create();
-        EtcdGateway unused = EtcdGateway.open(server, config)) {
+        EtcdGateway _ = EtcdGateway.open(server, config)) {
       client(SSL.withPropertyValues(PEM + "truststore.certificate=" + file("ca").toUri()))
           .run(context -> ready(context).kv().put("a", "1"));
       assertThat(server.kv().get("a").utf8()).isEqualTo("1");

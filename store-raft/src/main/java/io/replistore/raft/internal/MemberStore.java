@@ -121,7 +121,7 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
     survivesDamage = repairs || recovery.isPresent();
     lifecycle = new Lifecycle(config.self(), failures);
     deadline = new CloseDeadline(threadPrefix(), this::progress);
-    try (ThreadFailures.Scope unused = failures.enter()) {
+    try (var _ = failures.enter()) {
       disk = openDisk();
       addLimited(() -> disk.close());
       threads = new StoreThreads(threadPrefix(), 2, environment.gate()::pass);

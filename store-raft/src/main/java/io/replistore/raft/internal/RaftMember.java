@@ -194,7 +194,7 @@ public final class RaftMember {
         voters.stream()
             .map(voter -> voter.node().whenStarted())
             .toArray(CompletableFuture<?>[]::new);
-    CompletableFuture<Void> unused =
+    CompletableFuture<Void> _ =
         CompletableFuture.allOf(started).thenRun(member.assembly().node()::campaign);
   }
 

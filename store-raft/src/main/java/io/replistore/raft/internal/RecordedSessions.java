@@ -63,7 +63,7 @@ final class RecordedSessions implements SessionJournal {
 
   /** Continues on a disk that was reopened or replaced. */
   void moveTo(SessionStorage next) {
-    Map<LeaseId, Duration> unused = open(next);
+    Map<LeaseId, Duration> _ = open(next);
     saver.signal();
   }
 

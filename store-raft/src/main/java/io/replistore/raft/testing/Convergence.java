@@ -78,7 +78,7 @@ record Convergence(List<TestMember> members, Duration timeout) {
   /** Waits until all running members have the same content. */
   void converged() {
     Deadline deadline = Deadline.inRealTime(timeout);
-    List<StoreHash> unused =
+    List<StoreHash> _ =
         await(
             "the members did not converge",
             () -> tryConverge(Duration.ofNanos(Math.max(1, deadline.leftNanos()))));

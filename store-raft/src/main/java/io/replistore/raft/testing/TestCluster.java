@@ -162,7 +162,7 @@ public final class TestCluster implements AutoCloseable {
           Duration.ZERO); // The test can add it only after this method has returned.
     }
     members.add(joining);
-    ReplicatedStore unused = joining.open(first.build());
+    ReplicatedStore _ = joining.open(first.build());
     return joining;
   }
 

@@ -85,7 +85,7 @@ final class RelayedCluster implements FaultCluster {
     MemberId target = MemberId.of(NAMES.get((NAMES.indexOf(leader) + 1) % NAMES.size()));
     ReplicatedStore store = running.get(leader).store();
     // The transfer may fail; only the history matters.
-    var unused = OwnThread.run(() -> store.cluster().transferLeadership(target));
+    var _ = OwnThread.run(() -> store.cluster().transferLeadership(target));
     LockSupport.parkNanos(random.nextLong(TimeUnit.MILLISECONDS.toNanos(8)));
     isolate(leader);
   }

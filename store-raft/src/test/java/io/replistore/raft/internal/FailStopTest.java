@@ -80,7 +80,7 @@ class FailStopTest {
   @Test
   void raftTimer_taskThrowsError_memberStops() {
     assertStopsAfterErrorOn((member, task) -> {
-      var unused = member.node().get().node().getTimerManager().schedule(task, 0, TimeUnit.SECONDS);
+      var _ = member.node().get().node().getTimerManager().schedule(task, 0, TimeUnit.SECONDS);
     });
   }
 
@@ -93,7 +93,7 @@ class FailStopTest {
   @Test
   void sharedPool_taskThrowsError_memberStops() {
     assertStopsAfterErrorOn((member, task) -> {
-      var unused = ThreadPoolsFactory.runInThread("fail-stop", task);
+      var _ = ThreadPoolsFactory.runInThread("fail-stop", task);
     });
   }
 
@@ -139,7 +139,7 @@ class FailStopTest {
 
   private void assertStopsWithNextPut(RaftMember member) {
     isExhausted.set(true);
-    var unused = member.store().async().kv().put("k", "next");
+    var _ = member.store().async().kv().put("k", "next");
 
     await().until(() -> member.store().status().role() == Role.STOPPED);
     assertThatThrownBy(() -> member.store().kv().put("k", "later"))

@@ -90,7 +90,7 @@ class FullApplyQueueTest {
     Filler filler = new Filler(member, member.node().get()::fail);
     member.store().monitoring().addTimingListener(filler);
 
-    var unused = member.store().async().kv().put("k", "v");
+    var _ = member.store().async().kv().put("k", "v");
 
     await().until(() -> member.store().status().role() == Role.STOPPED);
     filler.filling.join();

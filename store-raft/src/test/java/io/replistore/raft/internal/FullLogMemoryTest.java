@@ -67,7 +67,7 @@ class FullLogMemoryTest {
   }
 
   private void putTooMuch(String leader) {
-    var unused = cluster.get(leader).async().kv().put("large", "v".repeat(2 * LIMIT));
+    var _ = cluster.get(leader).async().kv().put("large", "v".repeat(2 * LIMIT));
   }
 
   private boolean isFull(String member) {

@@ -139,7 +139,7 @@ class InlineAppendTest {
 
     await()
         .until(() -> {
-          var unused = store.async().kv().put("k", "next");
+          var _ = store.async().kv().put("k", "next");
           return store.status().role() == Role.STOPPED;
         });
     assertThatThrownBy(() -> store.kv().put("k", "later"))

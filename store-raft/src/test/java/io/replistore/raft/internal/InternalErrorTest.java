@@ -113,7 +113,7 @@ class InternalErrorTest {
           .addLastAppliedLogIndexListener(index -> {
             throw new IllegalStateException("on purpose");
           });
-      var unused = store("a").async().kv().put("next", name);
+      var _ = store("a").async().kv().put("next", name);
       await().atMost(TIMEOUT).until(() -> store(name).status().role() == Role.STOPPED);
 
       assertThat(store(name).status().alarms()).doesNotContain(Alarm.CORRUPT);

@@ -75,7 +75,7 @@ class SnapshotAtCloseTest {
         byte[] value = new byte[VALUE_BYTES];
         random.nextBytes(value);
         // Do not wait for it: the apply thread may already be blocked.
-        var unused = member.store().async().kv().put(Bytes.utf8("k"), Bytes.of(value), o -> o);
+        var _ = member.store().async().kv().put(Bytes.utf8("k"), Bytes.of(value), o -> o);
       }
       counts.saved.await();
     } finally {

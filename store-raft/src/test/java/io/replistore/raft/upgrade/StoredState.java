@@ -20,7 +20,6 @@ import io.replistore.api.coordination.JobHandler;
 import io.replistore.api.coordination.QueueConsumer;
 import io.replistore.api.coordination.QueueWorker;
 import io.replistore.api.coordination.Schedule;
-import io.replistore.api.coordination.ScheduledJob;
 import io.replistore.api.coordination.SharedBarrier;
 import io.replistore.api.coordination.SharedCounter;
 import io.replistore.api.coordination.SharedDelayQueue;
@@ -36,7 +35,6 @@ import io.replistore.api.topic.TopicBatch;
 import io.replistore.api.topic.TopicGap;
 import io.replistore.api.topic.TopicListener;
 import io.replistore.api.topic.TopicStart;
-import io.replistore.api.topic.TopicSubscription;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -280,7 +278,7 @@ enum StoredState {
     void advance(Turn turn) {
       SharedCounter runs = turn.recipes().counter("runs");
       Duration interval = Turn.NEVER.plusHours(turn.number());
-      try (ScheduledJob unused =
+      try (var _ =
           turn.session().schedule("j", Schedule.every(interval), run -> runs.incrementAndGet())) {
         await().untilAsserted(() -> assertThat(recordedInterval(turn)).contains(interval));
       }
@@ -313,8 +311,7 @@ enum StoredState {
               throw new IllegalStateException("fails on purpose");
             }
           };
-      try (ScheduledJob unused =
-          turn.session().schedule("j", Schedule.every(Turn.OFTEN), failsOnce)) {
+      try (var _ = turn.session().schedule("j", Schedule.every(Turn.OFTEN), failsOnce)) {
         await().until(failed::isDone);
       }
       kv.put("last", failed.join().toString());
@@ -334,7 +331,7 @@ enum StoredState {
             calls.incrementAndGet();
             throw new IllegalStateException("fails on purpose");
           };
-      try (ScheduledJob unused =
+      try (var _ =
           turn.session()
               .schedule("j", Schedule.every(Turn.NEVER), fails, o -> o.partitions(partitions))) {
         await().until(() -> owners == 1 ? calls.get().value() == 2 : hasOriginAfter(kv, begun));
@@ -367,7 +364,7 @@ enum StoredState {
               received.add(gap.toString());
             }
           };
-      try (TopicSubscription unused = topic.subscribe(TopicStart.oldest(), listener)) {
+      try (var _ = topic.subscribe(TopicStart.oldest(), listener)) {
         await().until(() -> received.contains(turn.value()));
       }
       assertThat(received)

@@ -232,7 +232,7 @@ final class EtcdImport {
     }
     database.forEach(
         EtcdSchema.ALARMS,
-        (alarm, unused) -> {
+        (alarm, _) -> {
           if (Proto.parse(alarm).number(2) == ALARM_CORRUPT) {
             warnings.add("etcd had raised the CORRUPT alarm; use a snapshot of a healthy member");
           }

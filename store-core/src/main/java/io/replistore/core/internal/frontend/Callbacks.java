@@ -95,7 +95,7 @@ public final class Callbacks implements Executor {
   public <T, R> CompletableFuture<R> afterUsing(
       Supplier<CompletableFuture<T>> request, BiConsumer<? super T, Consumer<R>> function) {
     CompletableFuture<R> response = new CompletableFuture<>();
-    CompletableFuture<?> unused =
+    var _ =
         after(
                 request,
                 value -> {

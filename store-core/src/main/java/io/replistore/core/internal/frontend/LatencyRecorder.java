@@ -71,8 +71,7 @@ public final class LatencyRecorder implements TimingListener, RequestTimings {
       measurement.end(e);
       throw e;
     }
-    var unused =
-        response.whenComplete((value, failure) -> measurement.end(reasonOf(value, failure)));
+    var _ = response.whenComplete((value, failure) -> measurement.end(reasonOf(value, failure)));
     return response;
   }
 

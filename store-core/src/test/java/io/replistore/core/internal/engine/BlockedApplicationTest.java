@@ -147,13 +147,13 @@ class BlockedApplicationTest {
     LiveView view = store.watch().view(KeyRange.prefix("k"));
     Revision later = Revision.of(store.status().revision().value() + 1);
     for (int i = 0; i < 3; i++) {
-      CompletableFuture<?> unused =
+      var _ =
           store
               .async()
               .kv()
               .get(Bytes.utf8("k"), o -> o.notOlderThan(later))
               .thenAccept(seen -> block());
-      CompletableFuture<?> unusedToo = view.await(later).thenAccept(seen -> block());
+      var _ = view.await(later).thenAccept(seen -> block());
     }
     store.kv().put("k", "v");
     awaitBlocked(6);

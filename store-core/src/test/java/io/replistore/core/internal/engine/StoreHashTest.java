@@ -171,7 +171,7 @@ class StoreHashTest {
     store.kv().put("a", "1");
     Revision revision = store.kv().put("a", "2").revision();
     steps.onNextStep(() -> {
-      CompletableFuture<Void> unused = OwnThread.run(store::close);
+      CompletableFuture<Void> _ = OwnThread.run(store::close);
       await().until(() -> isClosed(store));
     });
 

@@ -63,7 +63,7 @@ class RejectedJoinTest extends ScriptedFixture {
   @ParameterizedTest
   @CsvSource({"a, 4", "b, 2"})
   void participant_isReplacedOnlyByAnEqualOne(String second, int share) {
-    var unused = recipes.partitions("g", 4).join("a", new Idle());
+    var _ = recipes.partitions("g", 4).join("a", new Idle());
     Participation next = recipes.partitions("g", 4).join(second, new Idle());
 
     clock.advance(LONG);
@@ -74,7 +74,7 @@ class RejectedJoinTest extends ScriptedFixture {
 
   @Test
   void candidate_hasRecoveredBeforeTheApplicationJoinsAgain_isReplacedToo() {
-    var unused = recipes.election("e").join("a", new Idle());
+    var _ = recipes.election("e").join("a", new Idle());
     clock.advance(LONG);
 
     recipes.election("e").join("a", new Idle()).close();

@@ -124,7 +124,7 @@ public final class Client {
     cluster =
         new RemoteCluster(
             settings.name(), position, threads.events(), this::alarms, recipes.blocked(), duties);
-    var unused =
+    var _ =
         new ClusterFollower(
             settings.name(), loop, router, login, calls, position, cluster::publish);
 

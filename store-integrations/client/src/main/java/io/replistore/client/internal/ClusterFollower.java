@@ -148,7 +148,7 @@ final class ClusterFollower {
   private void lookUp(boolean withLeader) {
     isLookingUp = true;
     Deadline deadline = Deadline.after(LOOKUP_TIMEOUT, loop);
-    CompletableFuture<?> unused =
+    var _ =
         calls
             .send(
                 new Call<>(

@@ -35,7 +35,7 @@ class ClusterFollowerTest {
     Router router = new Router(List.of(new Target("host", 1)), servers, login, position);
     Calls calls =
         new Calls(loop, router, login, position, StoreLimits.DEFAULT, MemoryBudget.onHeap());
-    var unused =
+    var _ =
         new ClusterFollower(
             MemberId.of("client"), loop, router, login, calls, position, states::add);
     router.start();

@@ -245,7 +245,7 @@ class SimulatedFaultsTest {
     loop.advance(Duration.ZERO);
     int burst = servers.calls - before;
 
-    var unused =
+    var _ =
         new LeaseRequests(calls, position, limits)
             .keepAlive(LeaseId.of(1), Deadline.after(TIMEOUT, loop));
     loop.advance(Duration.ZERO);
@@ -401,7 +401,7 @@ class SimulatedFaultsTest {
   @Test
   void quietWatcher_resumesAfterTheWritesToOtherKeys_whichMayBeCompacted() {
     start(1);
-    var unused = watchers.open(KeyRange.single("quiet"), WatchOptions.DEFAULT, signal -> {}, loop);
+    var _ = watchers.open(KeyRange.single("quiet"), WatchOptions.DEFAULT, signal -> {}, loop);
     KEYS.forEach(servers::put);
     loop.advance(Duration.ofSeconds(3));
 
@@ -467,7 +467,7 @@ class SimulatedFaultsTest {
     KEYS.forEach(servers::put);
     loop.advance(Duration.ofSeconds(2));
     CompletableFuture<WatchSignal> signal = new CompletableFuture<>();
-    var unused = watchers.open(KeyRange.single("a"), WatchOptions.DEFAULT, signal::complete, loop);
+    var _ = watchers.open(KeyRange.single("a"), WatchOptions.DEFAULT, signal::complete, loop);
 
     servers.rollBack();
     loop.advance(Duration.ofSeconds(5));

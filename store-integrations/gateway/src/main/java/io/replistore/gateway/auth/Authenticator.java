@@ -25,7 +25,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -104,7 +103,7 @@ public final class Authenticator implements AutoCloseable {
 
   private void followLater() {
     try {
-      Future<?> unused = timer.schedule(this::followAgain, RETRY_MILLIS, TimeUnit.MILLISECONDS);
+      var _ = timer.schedule(this::followAgain, RETRY_MILLIS, TimeUnit.MILLISECONDS);
     } catch (RejectedExecutionException e) {
       // The gateway is being closed.
     }

@@ -73,7 +73,7 @@ final class StartupGate {
 
   private void query() {
     try {
-      CompletableFuture<?> unused = known.get().whenComplete((done, failure) -> end(failure));
+      var _ = known.get().whenComplete((done, failure) -> end(failure));
     } catch (RuntimeException | Error e) {
       reject(e); // otherwise it would never be retried
     }
@@ -89,7 +89,7 @@ final class StartupGate {
     // application that used it.
     try {
       Future<?> end = timer.schedule(abandon, timeout.toMillis(), TimeUnit.MILLISECONDS);
-      CompletableFuture<?> unused = future.whenComplete((done, failure) -> end.cancel(false));
+      var _ = future.whenComplete((done, failure) -> end.cancel(false));
     } catch (RejectedExecutionException e) {
       // The gateway is being closed, which ends all calls.
     }

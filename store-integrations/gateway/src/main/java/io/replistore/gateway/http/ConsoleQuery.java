@@ -83,7 +83,7 @@ record ConsoleQuery(Exchange exchange, Bytes body) {
         }
       }
       json.endObject();
-      JsonToken unused = json.peek(); // Throws if more text follows.
+      JsonToken _ = json.peek(); // Throws if more text follows.
       return names;
     } catch (IOException | IllegalStateException | StoreException | IllegalArgumentException e) {
       throw invalid(

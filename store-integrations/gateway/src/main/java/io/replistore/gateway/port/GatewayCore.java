@@ -31,7 +31,6 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -87,7 +86,7 @@ public final class GatewayCore implements AutoCloseable {
               new ProbeHints(cluster, MemberExtensions.of(store.async())));
       budget =
           new SendBudget(limits.responseBytesMax(), memory.revisionBytesMax(), threads.responses());
-      Future<?> unused =
+      var _ =
           threads
               .timer()
               .scheduleWithFixedDelay(

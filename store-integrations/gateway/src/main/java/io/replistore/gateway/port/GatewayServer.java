@@ -33,7 +33,6 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -186,7 +185,7 @@ public final class GatewayServer implements AutoCloseable {
     RequestMetrics metrics = new RequestMetrics();
     core.own(store.monitoring().addTimingListener(metrics));
     long millis = RequestMetrics.INTERVAL.toMillis();
-    Future<?> unused =
+    var _ =
         core.threads
             .timer()
             .scheduleWithFixedDelay(

@@ -15,7 +15,6 @@ import io.replistore.gateway.shaded.google.protobuf.Message;
 import io.replistore.gateway.shaded.grpc.ServerCall;
 import io.replistore.gateway.translate.ErrorMapping;
 import io.replistore.gateway.translate.Reads;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
@@ -62,7 +61,7 @@ public final class LargeRanges implements GrpcServices.RangeFallback {
     try {
       Call.Requests<RangeRequest> range =
           limiter.open(RangeStream.call(context, sink::declare), responses, caller);
-      CompletableFuture<?> unused = range.next(request);
+      var _ = range.next(request);
       stream
           .call()
           .addListener(

@@ -89,7 +89,7 @@ final class MergingSink implements ResponseQueue.Sink<RangeStreamResponse> {
   /** Waits for the last part, which must count against the send budget until it is written. */
   @Override
   public void end(Status status) {
-    execute(unused -> written.addListener(done -> execute(context -> writeEnd(context, status))));
+    execute(_ -> written.addListener(done -> execute(context -> writeEnd(context, status))));
   }
 
   private void writeEnd(ChannelHandlerContext context, Status status) throws Http2Exception {

@@ -90,7 +90,7 @@ public final class LeaderAbsence implements AutoCloseable {
   private void poll() {
     try {
       if (isOn() && !isLasting()) {
-        Future<?> unused = timer.schedule(this::poll, POLL.toNanos(), TimeUnit.NANOSECONDS);
+        var _ = timer.schedule(this::poll, POLL.toNanos(), TimeUnit.NANOSECONDS);
         return;
       }
     } catch (RejectedExecutionException e) {

@@ -47,7 +47,7 @@ public final class Outcomes {
    */
   public static <T> void of(
       CompletableFuture<T> future, BiConsumer<T, @Nullable Throwable> action) {
-    CompletableFuture<T> unused =
+    CompletableFuture<T> _ =
         future.whenComplete((response, failure) -> {
           try {
             action.accept(response, failure);

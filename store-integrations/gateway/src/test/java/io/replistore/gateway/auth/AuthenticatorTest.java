@@ -78,7 +78,7 @@ class AuthenticatorTest {
   @Test
   void access_userViewHasEnded_isRejectedUntilTheUsersAreReloaded() {
     AtomicInteger changes = new AtomicInteger();
-    Subscription unused = authenticator.onChange(changes::incrementAndGet);
+    Subscription _ = authenticator.onChange(changes::incrementAndGet);
     assertThat(access().isUnlimited()).isTrue();
 
     endView();

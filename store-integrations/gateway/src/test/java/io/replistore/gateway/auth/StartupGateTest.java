@@ -37,7 +37,7 @@ class StartupGateTest {
             Duration.ofHours(1),
             timer);
     for (String request : List.of("watch", "put", "get")) {
-      CompletableFuture<?> unused =
+      var _ =
           readiness
               .await()
               .thenAccept(turn -> {

@@ -24,7 +24,7 @@ class GatewayThreadsTest {
     CountDownLatch closed = new CountDownLatch(2);
     try (GatewayThreads threads = new GatewayThreads()) {
       threads.afterError(closed::countDown);
-      var unused =
+      var _ =
           threads
               .timer()
               .scheduleWithFixedDelay(GatewayThreadsTest::fail, 0, 1, TimeUnit.MILLISECONDS);
@@ -39,7 +39,7 @@ class GatewayThreadsTest {
     Pipe pipe = Pipe.open();
     try (GatewayThreads threads = new GatewayThreads();
         Pipe.SinkChannel sink = pipe.sink();
-        Pipe.SourceChannel unused = pipe.source()) {
+        Pipe.SourceChannel _ = pipe.source()) {
       threads.afterError(closed::countDown);
       sink.configureBlocking(false);
       IoEventLoop loop = (IoEventLoop) threads.newAcceptingLoop().next();

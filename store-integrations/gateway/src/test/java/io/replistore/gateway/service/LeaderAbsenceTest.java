@@ -47,7 +47,7 @@ class LeaderAbsenceTest {
 
   @BeforeEach
   void openStream() {
-    Subscription unused = absence.onAbsence(() -> ended.add("stream"));
+    Subscription _ = absence.onAbsence(() -> ended.add("stream"));
   }
 
   @AfterEach

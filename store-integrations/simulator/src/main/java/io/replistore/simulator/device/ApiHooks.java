@@ -50,7 +50,7 @@ public final class ApiHooks {
     }
     Call call = call(me, name, site);
     if (call.hasWritten()) {
-      var unused = future.whenComplete((value, failure) -> note(call.process(), name, failure));
+      var _ = future.whenComplete((value, failure) -> note(call.process(), name, failure));
     }
     CompletableFuture<?> result = future;
     for (Interceptor interceptor : World.current().api().interceptors()) {

@@ -10,7 +10,6 @@ import io.replistore.raft.internal.io.transport.RemoteMember;
 import io.replistore.simulator.runtime.Killed;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -60,7 +59,7 @@ final class Port implements NetworkPort {
               runChecked(task);
             }
           };
-      Future<?> unused = loop.schedule(unlessClosed, nanos, TimeUnit.NANOSECONDS);
+      var _ = loop.schedule(unlessClosed, nanos, TimeUnit.NANOSECONDS);
     }
   }
 

@@ -72,7 +72,7 @@ class ConfigHistoryCostTest {
   }
 
   private void countWrites(SimulatedMember member) {
-    var unused =
+    var _ =
         member
             .store()
             .monitoring()

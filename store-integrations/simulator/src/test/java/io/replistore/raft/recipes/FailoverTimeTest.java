@@ -60,7 +60,7 @@ class FailoverTimeTest {
   private static Tenure join(SimulatedMember member) {
     Simulation simulation = Simulation.current();
     Tenure tenure = new Tenure(new CompletableFuture<>(), new CompletableFuture<>());
-    var unused =
+    var _ =
         member.call(() ->
             member
                 .store()

@@ -50,7 +50,7 @@ class QueueWorkersTest {
           Thread.sleep(millis);
           done++;
         };
-    var unused = member.call(() -> orders(member).worker(handler, o -> o.concurrency(concurrency)));
+    var _ = member.call(() -> orders(member).worker(handler, o -> o.concurrency(concurrency)));
   }
 
   private void add(int items, int pauseMillis) {
@@ -82,7 +82,7 @@ class QueueWorkersTest {
       cluster.members().stream()
           .filter(to -> to != from)
           .forEach(to -> simulation.network().delay(from, to, delay, delay));
-      var unused =
+      var _ =
           from.store()
               .monitoring()
               .addTimingListener(
@@ -108,7 +108,7 @@ class QueueWorkersTest {
     int[] writes = delayAndCountWrites();
 
     for (SimulatedMember member : cluster.members()) {
-      var unused = member.call(() -> ranked(member).worker(claim -> done++, o -> o.concurrency(2)));
+      var _ = member.call(() -> ranked(member).worker(claim -> done++, o -> o.concurrency(2)));
     }
 
     awaitDone(300, 60);

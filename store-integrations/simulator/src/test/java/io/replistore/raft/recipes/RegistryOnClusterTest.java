@@ -131,7 +131,7 @@ class RegistryOnClusterTest {
 
   @Test
   void equalKeyOfAKilledMember_retrying_isPutWhenTheOldOneHasExpired() {
-    var unused = host.store().coordination().ephemeralKey("/worker", "up");
+    var _ = host.store().coordination().ephemeralKey("/worker", "up");
     host.kill();
 
     EphemeralKey next =

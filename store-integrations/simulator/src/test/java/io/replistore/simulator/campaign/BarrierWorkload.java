@@ -93,7 +93,7 @@ final class BarrierWorkload extends RecipeWorkload {
   private void leave(DoubleBarrier barrier) {
     while (true) {
       try {
-        var unused = barrier.leave(WAIT);
+        var _ = barrier.leave(WAIT);
         return;
       } catch (HoldLostException | StoreClosedException | StorageException e) {
         return;

@@ -36,7 +36,7 @@ final class ClaimIncidents {
     Claim held = victim.call(() -> consumer.take(TTL)).orElseThrow();
 
     simulation.network().isolate(victim);
-    var unused =
+    var _ =
         operator.attempt(
             victim, store -> assertThat(consumer.take(Duration.ofSeconds(1))).isEmpty());
     QueueConsumer rival = consumerOn(leader);

@@ -78,7 +78,7 @@ class CloseCampaignTest {
     String member = Thread.currentThread().getName().replace("-main", "");
     while (!chosen.remove(member)) {
       String key = StoreUser.PREFIX + simulation.random().nextLong();
-      var unused = first.async().kv().put(key, "").thenRun(() -> acknowledged.add(key));
+      var _ = first.async().kv().put(key, "").thenRun(() -> acknowledged.add(key));
       simulation.sleep(Duration.ofMillis(simulation.random().nextInt(800)));
     }
     useAndClose(simulation, member, first);

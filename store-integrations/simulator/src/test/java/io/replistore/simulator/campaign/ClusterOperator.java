@@ -180,7 +180,7 @@ final class ClusterOperator {
   /** Waits until the members are exactly the processes, all are healthy, and so many vote. */
   void awaitVoters(int count) {
     List<String> names = cluster.members().stream().map(SimulatedMember::name).sorted().toList();
-    var unused =
+    var _ =
         await(
             cluster.members(),
             store -> {
@@ -284,7 +284,7 @@ final class ClusterOperator {
   /** An operation takes milliseconds, so the other faults rarely begin in the middle of one. */
   void perhapsCrashSoon(Supplier<SimulatedMember> victims) {
     if (dice.oneIn(3)) {
-      var unused = start(() -> crashSoon(victims.get()));
+      var _ = start(() -> crashSoon(victims.get()));
     }
   }
 

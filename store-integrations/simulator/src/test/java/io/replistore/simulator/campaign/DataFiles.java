@@ -108,7 +108,7 @@ record DataFiles(Simulation simulation, SimulatedMember member) {
 
   /** As an operator does to allow more than three repairs within an hour. */
   void resetRepairCount() {
-    var unused = pathOf("REPAIRS").toFile().delete();
+    var _ = pathOf("REPAIRS").toFile().delete();
   }
 
   /** Whether {@code key} is in the member's data, or in data that it has set aside. */
@@ -119,7 +119,7 @@ record DataFiles(Simulation simulation, SimulatedMember member) {
         .map(name -> pathOf(name).getParent())
         .anyMatch(directory -> {
           try {
-            var unused = RaftRecovery.backup(directory, backup, options -> options);
+            var _ = RaftRecovery.backup(directory, backup, options -> options);
             return Backup.open(backup).get(key).isPresent();
           } catch (InvalidConfigException empty) {
             return false;

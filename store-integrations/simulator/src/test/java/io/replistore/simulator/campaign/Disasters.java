@@ -211,7 +211,7 @@ final class Disasters {
           // After a crash, only the directory shows whether the command has completed.
           clusterIds.add(RaftRecovery.summarize(config.dataDirectory()).clusterId());
           if (clusterIds.get(0).equals(clusterIds.get(clusterIds.size() - 1))) {
-            var unused = RaftRecovery.forceNewCluster(config, config.dataDirectory(), assumedLost);
+            var _ = RaftRecovery.forceNewCluster(config, config.dataDirectory(), assumedLost);
           }
         });
     operator.perhapsCrashSoon(() -> survivor);
@@ -295,7 +295,7 @@ final class Disasters {
           config -> {
             boolean isRepetition = attempts.getAndIncrement() > 0;
             try {
-              var unused = RaftRecovery.restore(config, file);
+              var _ = RaftRecovery.restore(config, file);
             } catch (InvalidConfigException e) {
               if (!e.getMessage().contains("must be empty")) {
                 throw e;

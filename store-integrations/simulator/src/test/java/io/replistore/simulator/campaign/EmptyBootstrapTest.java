@@ -68,7 +68,7 @@ class EmptyBootstrapTest {
             simulation,
             plan,
             store -> {
-              var unused = store.maintenance().scheduleBackups(deployment.backups, o -> SCHEDULE);
+              var _ = store.maintenance().scheduleBackups(deployment.backups, o -> SCHEDULE);
             });
     deployment.setFounders(Stream.generate(deployment::add).limit(plan.voters()).toList());
     operator = new ClusterOperator(simulation, deployment, Runnable::run);

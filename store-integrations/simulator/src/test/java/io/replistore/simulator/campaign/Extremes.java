@@ -122,7 +122,7 @@ final class Extremes {
     operator.on(
         victim,
         store -> {
-          var unused = store.async().txn(TxnRequest.when().then(ops));
+          var _ = store.async().txn(TxnRequest.when().then(ops));
         });
     for (int left = 500;
         !victim.call(() -> StoreInternals.hasPartialBatch(victim.store()));
@@ -186,8 +186,7 @@ final class Extremes {
         deposed.call(() -> {
           long last = deposed.store().metrics().log().lastIndex();
           for (int i = 0; i < 60; i++) {
-            var unused =
-                deposed.store().async().kv().put(Bytes.utf8(PREFIX + "lost"), LARGE, o -> o);
+            var _ = deposed.store().async().kv().put(Bytes.utf8(PREFIX + "lost"), LARGE, o -> o);
           }
           return last;
         });
@@ -330,6 +329,6 @@ final class Extremes {
   /** Leaves a store in which the health check is cheap. */
   void cleanUp() {
     cluster.heal();
-    var unused = operator.get(store -> store.kv().delete(ALL));
+    var _ = operator.get(store -> store.kv().delete(ALL));
   }
 }

@@ -111,7 +111,7 @@ class GracefulStopTest {
     InetAddress next = InetAddress.getByAddress(new byte[] {10, 1, 0, 2});
     SimulatedMember follower = followers.get(0);
     SimulatedGateway stopping = leader.call(() -> new SimulatedGateway(leader.store(), first));
-    var unused = follower.call(() -> new SimulatedGateway(follower.store(), next));
+    var _ = follower.call(() -> new SimulatedGateway(follower.store(), next));
     // The balancer still sends the first attempts to the gateway that stops.
     Queue<InetAddress> routes = new ArrayDeque<>(List.of(first, first, first));
     ReplicatedStore client =

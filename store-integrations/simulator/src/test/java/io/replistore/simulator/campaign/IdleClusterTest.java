@@ -45,7 +45,7 @@ class IdleClusterTest {
   void heartbeats_idleLearner_getsFewerThanAVoter(Simulation simulation) {
     SimulatedCluster cluster = simulation.cluster();
     SimulatedMember learner = cluster.join("learner", config -> config);
-    var unused =
+    var _ =
         cluster.leader().store().cluster().membership().addLearner(id(learner), learner.address());
     simulation.sleep(SETTLING);
     SimulatedMember leader = cluster.leader();
@@ -74,7 +74,7 @@ class IdleClusterTest {
   void write_learnerAcknowledgesLate_stillLearnsTheCommitSoon(Simulation simulation) {
     SimulatedCluster cluster = simulation.cluster();
     SimulatedMember learner = cluster.join("learner", config -> config);
-    var unused =
+    var _ =
         cluster.leader().store().cluster().membership().addLearner(id(learner), learner.address());
     Duration delay = Duration.ofMillis(40);
     simulation.network().delay(learner, cluster.leader(), delay, delay);

@@ -32,11 +32,11 @@ final class InspectionWorkload extends RecipeWorkload {
   @Override
   void start(ReplicatedStore store) {
     Cluster cluster = store.cluster();
-    var unusedMembers = cluster.addMembershipListener(members -> notified.put(store, members));
-    var unusedHealth =
+    var _ = cluster.addMembershipListener(members -> notified.put(store, members));
+    var _ =
         cluster.addHealthListener(health ->
             check(health.reportedBy().equals(cluster.self()), "foreign health: " + health));
-    var unusedTimings = store.monitoring().addTimingListener(new TimingListener() {});
+    var _ = store.monitoring().addTimingListener(new TimingListener() {});
     repeat(3_000, () -> queryLocally(store));
     repeat(4_000, () -> queryLeader(cluster));
     repeat(3_000, () -> count(store));

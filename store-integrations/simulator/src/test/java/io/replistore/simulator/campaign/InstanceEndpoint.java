@@ -76,7 +76,7 @@ final class InstanceEndpoint extends ForwardingEndpoint {
 
   @Override
   public void host(Runnable client) {
-    var unused = call(Executors.callable(client));
+    var _ = call(Executors.callable(client));
   }
 
   @Override

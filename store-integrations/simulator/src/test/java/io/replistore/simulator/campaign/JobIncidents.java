@@ -59,7 +59,7 @@ final class JobIncidents {
     Schedule daily = dailyFromSoon();
     for (int i = 0; i < JobRecord.ATTEMPTS_MAX; i++) {
       int before = calls.size();
-      var unused = schedule("fatal", daily, this::block);
+      var _ = schedule("fatal", daily, this::block);
       operator.until(member, store -> calls.size() > before);
       member.kill();
       operator.cluster.awaitHealthy();

@@ -174,7 +174,7 @@ final class JobWorkload extends RecipeWorkload {
 
   private void run(ReplicatedStore store, int count, JobRun run) throws InterruptedException {
     // A job that reads its due time keeps each tick of a downtime.
-    var unused = run.dueTime();
+    var _ = run.dueTime();
     String partition = "partition " + run.partition() + " of " + count;
     Holders.Holder owner =
         tenures.computeIfAbsent(

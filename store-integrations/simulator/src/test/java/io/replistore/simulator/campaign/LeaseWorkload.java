@@ -118,7 +118,7 @@ final class LeaseWorkload extends RecipeWorkload {
   private void holdSession(ReplicatedStore store) {
     try (Session session = store.coordination().openSession(o -> o.ttl(TTL))) {
       List<LossReason> losses = new ArrayList<>();
-      var unused = session.onLost(losses::add);
+      var _ = session.onLost(losses::add);
       Hold hold = new Hold(store, session.lease());
       while (hold.endSeenAt == null && losses.isEmpty() && !isStopping()) {
         LockSupport.parkNanos(TTL.toNanos());

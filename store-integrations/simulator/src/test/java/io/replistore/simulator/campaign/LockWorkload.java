@@ -127,7 +127,7 @@ final class LockWorkload extends RecipeWorkload {
     CompletableFuture<Fenced> started = new CompletableFuture<>();
     CompletableFuture<Boolean> work = new CompletableFuture<>();
     CompletableFuture<Boolean> result = scope.apply(held -> started.complete(held) ? work : null);
-    var unused = result.exceptionally(started::completeExceptionally);
+    var _ = result.exceptionally(started::completeExceptionally);
     Optional<Fenced> granted = awaitOrCancel(store, started);
     if (granted.isEmpty() || oneIn(3)) {
       result.cancel(false);

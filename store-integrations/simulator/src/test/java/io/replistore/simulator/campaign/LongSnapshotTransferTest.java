@@ -32,7 +32,7 @@ class LongSnapshotTransferTest {
       store.kv().put(Bytes.utf8("k" + i), Bytes.of(value));
     }
     SimulatedMember learner = cluster.join("d", config -> config.snapshotBytesPerSecond(MIB));
-    var unused = store.cluster().membership().addLearner(MemberId.of("d"), learner.address());
+    var _ = store.cluster().membership().addLearner(MemberId.of("d"), learner.address());
 
     for (int i = 0; i < 5; i++) {
       simulation.sleep(Duration.ofSeconds(7));

@@ -115,7 +115,7 @@ class LossyInstance implements AutoCloseable {
       return Proxies.call(real, method, args);
     }
     if (!dice.oneIn(3)) {
-      var unused = Proxies.call(real, method, args);
+      var _ = Proxies.call(real, method, args);
     }
     return fail(method, new IndeterminateException("the request or its response was lost"));
   }

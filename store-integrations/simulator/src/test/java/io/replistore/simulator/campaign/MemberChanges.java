@@ -130,8 +130,7 @@ final class MemberChanges {
     } else if (dice.oneIn(2)) {
       // One attempt, as in a shutdown hook. If it fails, the autopilot replaces the member.
       begin("leave", removed);
-      var unused =
-          operator.attempt(removed, store -> store.cluster().membership().leave(STEP_TIMEOUT));
+      var _ = operator.attempt(removed, store -> store.cluster().membership().leave(STEP_TIMEOUT));
     }
     cluster.retire(removed);
   }
@@ -153,7 +152,7 @@ final class MemberChanges {
     SimulatedMember target = dice.pick(cluster.members());
     begin("transfer leadership to", target);
     try {
-      var unused =
+      var _ =
           operator.attempt(
               dice.pick(cluster.members()),
               store -> store.cluster().transferLeadership(idOf(target)));
@@ -170,7 +169,7 @@ final class MemberChanges {
     operator.shutDown(moving);
     moving.forEach(deployment::move);
     moving.forEach(SimulatedMember::restart);
-    var unused =
+    var _ =
         operator.await(
             cluster.members(),
             store ->
@@ -206,7 +205,7 @@ final class MemberChanges {
 
   private void promoteOnce(SimulatedMember leader, SimulatedMember learner) {
     try {
-      var unused =
+      var _ =
           operator.attempt(leader, store -> store.cluster().membership().promote(idOf(learner)));
     } catch (LearnerNotReadyException e) {
       operator.simulation.note("operator: " + e.getMessage());
@@ -347,7 +346,7 @@ final class MemberChanges {
         store -> {
           attempts[0]++;
           try {
-            var unused = request.apply(store.cluster().membership());
+            var _ = request.apply(store.cluster().membership());
           } catch (MemberExistsException
               | NotLearnerException
               | MemberNotFoundException

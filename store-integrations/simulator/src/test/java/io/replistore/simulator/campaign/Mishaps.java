@@ -116,7 +116,7 @@ final class Mishaps {
   /** Only the corruption check can find this. Until then the member serves the wrong value. */
   void alterValueSilently() {
     SimulatedMember victim = victim();
-    var unused = operator.get(store -> store.kv().put("/price", "1000"));
+    var _ = operator.get(store -> store.kv().put("/price", "1000"));
     operator.inTime(() -> operator.retry(List.of(victim), store -> store.kv().get("/price")));
     victim.stop();
     new DataFiles(simulation, victim).alterValue("/price");
@@ -135,7 +135,7 @@ final class Mishaps {
     Duration life = Duration.ofSeconds(16);
     operator.redeploy(config -> config.corruptionCheckInterval(Duration.ofSeconds(25)));
     SimulatedMember victim = victim();
-    var unused = operator.get(store -> store.kv().put("/restarted", "1000"));
+    var _ = operator.get(store -> store.kv().put("/restarted", "1000"));
     simulation.sleep(life);
     operator.on(victim, store -> store.kv().get("/restarted"));
     victim.stop();
@@ -160,7 +160,7 @@ final class Mishaps {
     SimulatedMember wrong = voters.get(0);
     SimulatedMember behind = voters.get(1);
     SimulatedMember source = voters.get(2);
-    var unused = operator.get(store -> store.kv().put("/disputed", "1000"));
+    var _ = operator.get(store -> store.kv().put("/disputed", "1000"));
     operator.inTime(() -> operator.onEach(store -> store.kv().get("/disputed")));
     // Enough for checks that make all members witnesses.
     simulation.sleep(Duration.ofSeconds(3));
@@ -282,7 +282,7 @@ final class Mishaps {
     try (ReplicatedStore store = RaftStore.open(config)) {
       while (true) {
         try {
-          var unused = store.kv().put("/clone", "");
+          var _ = store.kv().put("/clone", "");
           simulation.fail("a clone of " + config.self() + " has acknowledged a write");
         } catch (UnavailableException | IndeterminateException e) {
           dice.sleepUpTo(200);

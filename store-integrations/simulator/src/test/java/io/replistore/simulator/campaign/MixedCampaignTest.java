@@ -144,7 +144,7 @@ class MixedCampaignTest {
     }
     deployment.clients.openGateway(store);
     if (plan.backsUp()) {
-      var unused = store.maintenance().scheduleBackups(deployment.backups, any -> SCHEDULE);
+      var _ = store.maintenance().scheduleBackups(deployment.backups, any -> SCHEDULE);
     }
     new Thread(() -> ledger.run(store), "ledger").start();
     if (loadBegins.join() && !isLoadOver && member != null) {
@@ -152,7 +152,7 @@ class MixedCampaignTest {
       history.attach(member, store);
       if (plan.hasAutopilot()) {
         // The autopilot may move the leadership after an incident, which extends the leases.
-        var unused = store.cluster().addListener((leader, term) -> history.disturb(() -> {}));
+        var _ = store.cluster().addListener((leader, term) -> history.disturb(() -> {}));
       }
       recipes.forEach(recipe -> recipe.attach(store));
     }

@@ -49,7 +49,7 @@ class OperationCostTest {
           }
         };
     for (SimulatedMember member : cluster.members()) {
-      var unused = member.store().monitoring().addTimingListener(counter);
+      var _ = member.store().monitoring().addTimingListener(counter);
     }
     simulation.sleep(Duration.ofSeconds(2));
   }
@@ -181,7 +181,7 @@ class OperationCostTest {
 
   private ReplicatedStore addLearner(String name) {
     SimulatedMember learner = cluster.join(name, config -> config);
-    var unused = follower.cluster().membership().addLearner(MemberId.of(name), learner.address());
+    var _ = follower.cluster().membership().addLearner(MemberId.of(name), learner.address());
     learner.store().cluster().awaitReady(Duration.ofSeconds(30));
     return learner.store();
   }

@@ -197,7 +197,7 @@ class OperationsRegressionTest {
     ReplicatedStore store = deposed.store();
     Term term = store.status().term();
     simulation.network().isolate(deposed);
-    var unused = store.async().kv().put("k", "never committed");
+    var _ = store.async().kv().put("k", "never committed");
     simulation.sleep(Duration.ofSeconds(10));
     simulation.network().heal();
     Duration delay = Duration.ofMillis(50);
@@ -245,7 +245,7 @@ class OperationsRegressionTest {
     SimulatedCluster cluster =
         simulation.cluster(o ->
             o.application(store -> {
-              var unused =
+              var _ =
                   store.maintenance().scheduleBackups(folder, s -> s.every(Duration.ofMillis(20)));
               store.kv().put("k", "v");
             }));
@@ -333,7 +333,7 @@ class OperationsRegressionTest {
     new DataFiles(simulation, member).delete("");
 
     for (int i = 0; i < 100 && member.store().status().failure().isEmpty(); i++) {
-      var unused = member.store().async().kv().put("k", "v");
+      var _ = member.store().async().kv().put("k", "v");
       simulation.sleep(Duration.ofMillis(5));
     }
     member.stop();
@@ -350,7 +350,7 @@ class OperationsRegressionTest {
 
     slow.disk().slowDownReads(Duration.ofSeconds(3));
     for (int i = 0; i < 40; i++) {
-      var unused =
+      var _ =
           other
               .store()
               .async()
@@ -431,7 +431,7 @@ class OperationsRegressionTest {
     SimulatedMember c = cluster.member("c");
     a.disk().fill();
     while (a.store().status().failure().isEmpty()) {
-      var unused = c.store().async().kv().put("k", "v");
+      var _ = c.store().async().kv().put("k", "v");
       simulation.sleep(Duration.ofMillis(100));
     }
     Thread operator =

@@ -48,7 +48,7 @@ final class ServiceCheck {
       Consumer<ReplicatedStore> request,
       Map<SimulatedProcess, Duration> served) {
     served.put(instance, simulation.elapsed());
-    var unused =
+    var _ =
         operator.start(() -> {
           while (!isStopped) {
             if (operator.attempt(instance, request)) {

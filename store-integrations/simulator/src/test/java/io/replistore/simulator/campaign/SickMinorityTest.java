@@ -217,7 +217,7 @@ class SickMinorityTest {
   /** Fails if the target is too sick to respond. */
   private void transferTo(SimulatedMember target) {
     simulation.note("operator: transfers the leadership to " + target);
-    var unused =
+    var _ =
         operator.start(() ->
             operator.attempt(
                 leader(), store -> store.cluster().transferLeadership(MemberId.of(target.name()))));

@@ -89,7 +89,7 @@ final class SmallVolumes {
       dice.sleepUpTo(400);
       MemberId next = MemberId.of(dice.pick(operator.voters()).name());
       try {
-        var unused = operator.attempt(leader, store -> store.cluster().transferLeadership(next));
+        var _ = operator.attempt(leader, store -> store.cluster().transferLeadership(next));
       } catch (InvalidConfigException demoted) {
         if (!canVotersChange()) {
           throw demoted;

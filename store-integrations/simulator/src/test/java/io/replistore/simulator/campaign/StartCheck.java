@@ -141,7 +141,7 @@ final class StartCheck {
     } catch (StoreException e) {
       // The member has stopped, or waits for a repair.
     }
-    var unused =
+    var _ =
         store
             .cluster()
             .addListener((leader, term) -> {
@@ -200,7 +200,7 @@ final class StartCheck {
     Supplier<List<Revision>> laterWrites = ledger.laterWrites();
     int history = ledger.history();
     LiveView view = store.watch().view(KeyRange.prefix(WriteLedger.PREFIX + "1"));
-    var unused =
+    var _ =
         view.ready()
             .thenRun(() ->
                 require(

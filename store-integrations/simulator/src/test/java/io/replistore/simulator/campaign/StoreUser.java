@@ -105,7 +105,7 @@ final class StoreUser {
               on(Caller.DEPENDENT_ACTION);
             }));
     if (random.nextInt(4) == 0) {
-      var unused = store.kv().get(key);
+      var _ = store.kv().get(key);
     }
   }
 
@@ -133,7 +133,7 @@ final class StoreUser {
     CompletableFuture<Boolean> ended = new CompletableFuture<>();
     expect("LiveView.ready", view.ready());
     expect("LiveView.await", view.await(Revision.of(Long.MAX_VALUE / 2)));
-    var unused =
+    var _ =
         view.addListener(
             new ViewListener() {
               @Override
@@ -157,7 +157,7 @@ final class StoreUser {
   private void useSession() {
     Session session = store.coordination().openSession();
     CompletableFuture<LossReason> lost = new CompletableFuture<>();
-    var unused =
+    var _ =
         session.onLost(reason -> {
           check(lost.complete(reason), "onLost was called twice");
           on(Caller.LOSS_LISTENER);
@@ -230,7 +230,7 @@ final class StoreUser {
           () -> {
             stragglers.add(Thread.currentThread());
             simulation.stallAfter(steps, STRAGGLER_STALL);
-            var unused = store.kv().put("straggler", "");
+            var _ = store.kv().put("straggler", "");
           });
       pause(30);
     }
@@ -293,7 +293,7 @@ final class StoreUser {
 
   private void expect(String what, CompletableFuture<?> future) {
     pending.add(what);
-    var unused =
+    var _ =
         future.whenComplete((result, failure) -> {
           pending.remove(what);
           if (failure != null) {

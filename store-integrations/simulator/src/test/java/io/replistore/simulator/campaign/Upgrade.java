@@ -48,7 +48,7 @@ final class Upgrade {
    */
   void finalizeLater() {
     if (isPending && operator.dice.oneIn(2)) {
-      var unused =
+      var _ =
           operator.start(() -> {
             operator.dice.sleepUpTo(WINDOW_MILLIS_MAX);
             finalizeNow();

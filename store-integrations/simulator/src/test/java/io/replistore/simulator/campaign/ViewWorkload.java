@@ -43,7 +43,7 @@ final class ViewWorkload extends RecipeWorkload {
     Revision dataRevision = Revision.ZERO;
 
     Views(ReplicatedStore store) {
-      var unused = own(store, store.watch().view(DATA)).addListener(this::onData);
+      var _ = own(store, store.watch().view(DATA)).addListener(this::onData);
 
       ServiceRegistry registry = store.coordination().registry("main");
       services = own(store, registry.follow(SERVICE));

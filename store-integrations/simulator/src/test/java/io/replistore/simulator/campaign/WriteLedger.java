@@ -52,7 +52,7 @@ final class WriteLedger {
 
   /** As {@link #load}, and records the leaders that this member sees. */
   void run(ReplicatedStore store) {
-    var unused =
+    var _ =
         store
             .cluster()
             .addListener((leader, term) -> leader.ifPresent(id -> onLeader(id, term.value())));
@@ -121,7 +121,7 @@ final class WriteLedger {
   /** Fills pipelines, and leaves a partitioned leader with a long tail that is never committed. */
   private static void burst(ReplicatedStore store) {
     for (int i = 0; i < BURST; i++) {
-      var unused = store.async().kv().delete("/never-written");
+      var _ = store.async().kv().delete("/never-written");
     }
   }
 

@@ -27,7 +27,7 @@ class FabricTest {
     Fabric fabric = World.current().fabric();
     Listener sender = new Listener();
     Listener receiver = new Listener();
-    var unused = fabric.open(new LocalMember("c", "b", "b:1", "", 0), from -> receiver);
+    var _ = fabric.open(new LocalMember("c", "b", "b:1", "", 0), from -> receiver);
     fabric
         .open(new LocalMember("c", "a", "a:1", "", 0), from -> receiver)
         .connect(new RemoteMember("b:1", "b"), sender);

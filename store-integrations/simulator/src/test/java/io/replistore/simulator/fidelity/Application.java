@@ -54,7 +54,7 @@ final class Application implements CandidateListener {
   Application(String name, ReplicatedStore store) {
     this.name = name;
     this.store = store;
-    var unused = store.cluster().addHealthListener(health -> reportedHealth = text(health));
+    var _ = store.cluster().addHealthListener(health -> reportedHealth = text(health));
   }
 
   /** The result of the call, or the exact type of its exception. */
@@ -124,7 +124,7 @@ final class Application implements CandidateListener {
     Optional<HeldLock> acquired = store.coordination().lock("l").tryLock();
     if (acquired.isPresent()) {
       lock = acquired.get();
-      var unused = lock.onLost(reason -> record("lock", reason.toString()));
+      var _ = lock.onLost(reason -> record("lock", reason.toString()));
     }
     return acquired.isPresent();
   }

@@ -47,7 +47,7 @@ final class ClusterDeployment implements Deployment {
     voters = cluster.members();
     for (String instance : Script.INSTANCES) {
       String address = cluster.join(instance, c -> c.neverVotes()).address();
-      var unused =
+      var _ =
           cluster
               .leader()
               .store()

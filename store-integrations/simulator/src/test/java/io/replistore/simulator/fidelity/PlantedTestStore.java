@@ -26,7 +26,7 @@ final class PlantedTestStore extends URLClassLoader {
 
   List<String> transcript(List<Step> script) throws Exception {
     Object opened = loadClass(DEPLOYMENT).getConstructor(Duration.class).newInstance(Script.TTL);
-    try (AutoCloseable unused = (AutoCloseable) opened) {
+    try (var _ = (AutoCloseable) opened) {
       return Transcript.of(script, (Deployment) opened);
     }
   }

@@ -121,7 +121,7 @@ public final class SimulatedGateway implements AutoCloseable {
               attributes,
               socket,
               task -> {
-                boolean unused = Tasks.isTaken(port.ownThread().orElseThrow(), task);
+                boolean _ = Tasks.isTaken(port.ownThread().orElseThrow(), task);
               },
               () -> calls.remove(id));
       calls.put(id, call);

@@ -79,7 +79,7 @@ public final class SimulatedTransport implements Transport, Loop {
 
   /** As {@link #execute}, but drops the task after the close. */
   void post(Runnable task) {
-    boolean unused = Tasks.isTaken(events, task);
+    boolean _ = Tasks.isTaken(events, task);
   }
 
   @Override

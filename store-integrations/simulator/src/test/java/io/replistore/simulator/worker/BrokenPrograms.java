@@ -33,28 +33,28 @@ final class BrokenPrograms {
   @Simulated
   void listener(Simulation simulation) {
     SimulatedMember member = simulation.cluster(o -> o.size(1)).leader();
-    var unused = member.store().watch().key("/k", signal -> violate());
+    var _ = member.store().watch().key("/k", signal -> violate());
     member.store().kv().put("/k", "v");
     simulation.sleep(WHILE);
   }
 
   @Simulated
   void forkJoinTask(Simulation simulation) {
-    var unused = new ForkJoinPool(1).submit(BrokenPrograms::violate);
+    var _ = new ForkJoinPool(1).submit(BrokenPrograms::violate);
     simulation.sleep(WHILE);
     simulation.note("long after it");
   }
 
   @Simulated
   void stageOfAFailedFuture(Simulation simulation) {
-    var unused =
+    var _ =
         CompletableFuture.failedFuture(new IllegalStateException())
             .whenComplete((result, failure) -> violate());
   }
 
   @Simulated
   void wrappedInATask(Simulation simulation) {
-    var unused =
+    var _ =
         Executors.newCachedThreadPool()
             .submit(() -> await().atMost(WHILE).untilAsserted(BrokenPrograms::violate));
     simulation.sleep(WHILE.multipliedBy(2));

@@ -104,7 +104,7 @@ final class ClassicBugs {
     RangeResult listing = store.kv().range(ITEMS);
     Set<String> cache = new HashSet<>(keys(listing));
     caches.put(store.cluster().self().toString(), cache);
-    var unused =
+    var _ =
         store
             .watch()
             .watch(

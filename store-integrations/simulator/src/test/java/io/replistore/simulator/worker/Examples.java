@@ -121,7 +121,7 @@ final class Examples {
     ReplicatedStore store = leader.store();
     SharedQueue queue = store.coordination().queue("jobs");
     queue.add("job");
-    var unused = leader.call(() -> queue.consumer().take(Duration.ofSeconds(5)));
+    var _ = leader.call(() -> queue.consumer().take(Duration.ofSeconds(5)));
     simulation.network().isolate(leader);
     leader.call(() -> catchThrowable(() -> store.kv().put("k", "v")));
     simulation.sleep(Duration.ofSeconds(4));
@@ -129,13 +129,13 @@ final class Examples {
 
   @Simulated
   void assertionInATask(Simulation simulation) {
-    var unused = Executors.newCachedThreadPool().submit(() -> assertThat(1).isEqualTo(2));
+    var _ = Executors.newCachedThreadPool().submit(() -> assertThat(1).isEqualTo(2));
     simulation.sleep(Duration.ofSeconds(1));
   }
 
   @Simulated
   void assertionInAFuture(Simulation simulation) {
-    var unused = CompletableFuture.runAsync(() -> assertThat(1).isEqualTo(2));
+    var _ = CompletableFuture.runAsync(() -> assertThat(1).isEqualTo(2));
     simulation.sleep(Duration.ofSeconds(1));
   }
 
@@ -175,7 +175,7 @@ final class Examples {
   /** The executor swallows what unwinds its task, and then waits for the next one. */
   @Simulated
   void failInExecutor(Simulation simulation) {
-    var unused = Executors.newScheduledThreadPool(1).submit(() -> simulation.fail("a violation"));
+    var _ = Executors.newScheduledThreadPool(1).submit(() -> simulation.fail("a violation"));
     simulation.sleep(Duration.ofSeconds(1));
   }
 

@@ -251,7 +251,7 @@ class InterruptedBeansTest {
 
     @EventListener(RefreshScopeRefreshedEvent.class)
     void call() {
-      String unused = worker.toString();
+      String _ = worker.toString();
     }
   }
 

@@ -105,7 +105,7 @@ public final class ReplistoreLeaderInitiator
   /** The same at shutdown, where Spring applies {@code timeout-per-shutdown-phase}. */
   @Override
   public void stop(Runnable callback) {
-    CompletableFuture<?> unused = leave().whenComplete((left, failure) -> callback.run());
+    var _ = leave().whenComplete((left, failure) -> callback.run());
   }
 
   private CompletableFuture<Void> leave() {

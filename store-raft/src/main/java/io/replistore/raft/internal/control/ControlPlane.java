@@ -237,7 +237,7 @@ public final class ControlPlane implements ControlLoop.Round {
   }
 
   private void proposeNoOp() {
-    CompletableFuture<?> unused =
+    var _ =
         proposer.proposeInTerm(
             Command.noOp(), context.leadership().view().term(), context.config().requestTimeout());
   }

@@ -47,7 +47,7 @@ public final class MemberMetrics implements StoreEngine.Metrics {
     this.snapshots = snapshots;
     this.node = node;
     this.network = network;
-    Runnable unused = leadership.addListener(this::onLeadership);
+    Runnable _ = leadership.addListener(this::onLeadership);
   }
 
   private void onLeadership(LeaderTracker.View view) {

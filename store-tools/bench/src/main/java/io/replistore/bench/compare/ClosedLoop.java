@@ -88,12 +88,11 @@ final class ClosedLoop {
       while (!all.isDone() && (begin < until || nanos.getTotalCount() == 0)) {
         CompletableFuture<?> response = operation.begin();
         if (!response.isDone()) {
-          CompletableFuture<?> unused =
-              response.whenComplete((result, error) -> resumeAfter(error));
+          var _ = response.whenComplete((result, error) -> resumeAfter(error));
           return;
         }
         // Not via the callback above: a run of immediate completions would overflow the stack.
-        CompletableFuture<?> unused = response.whenComplete((result, error) -> ended(error));
+        var _ = response.whenComplete((result, error) -> ended(error));
       }
       all.complete(nanos);
     }

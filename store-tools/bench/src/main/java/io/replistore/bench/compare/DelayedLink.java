@@ -10,7 +10,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.locks.LockSupport;
 
 /** Adds network latency to loopback connections, through proxies that need no privileges. */
@@ -100,7 +99,7 @@ final class DelayedLink implements AutoCloseable {
 
   private void later(Write write) {
     long due = System.nanoTime() + holdNanos;
-    Future<?> unused =
+    var _ =
         writer.submit(() -> {
           while (System.nanoTime() < due) {
             LockSupport.parkNanos(due - System.nanoTime());

@@ -120,7 +120,7 @@ final class OpenLoop {
   }
 
   private void send(long due) {
-    CompletableFuture<?> unused =
+    var _ =
         operation
             .begin()
             .whenComplete((response, error) -> {

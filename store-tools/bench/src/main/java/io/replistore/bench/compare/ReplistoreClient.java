@@ -204,8 +204,7 @@ final class ReplistoreClient implements Client {
   /** The worker ends with the store. */
   private static Backlog startWorker(SharedQueue queue, int consumers) {
     Backlog backlog = new Backlog(consumers);
-    QueueWorker unused =
-        queue.worker(claim -> backlog.onProcessed(), o -> o.concurrency(consumers));
+    QueueWorker _ = queue.worker(claim -> backlog.onProcessed(), o -> o.concurrency(consumers));
     return backlog;
   }
 

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.util.concurrent.Future;
 import java.util.function.Predicate;
 import org.HdrHistogram.Histogram;
 
@@ -22,7 +21,7 @@ final class RoundTripProbe {
         Socket echo = listener.accept()) {
       client.setTcpNoDelay(true);
       echo.setTcpNoDelay(true);
-      Future<?> unused =
+      var _ =
           Callers.THREADS.submit(() -> echo.getInputStream().transferTo(echo.getOutputStream()));
       Histogram nanos = new Histogram(ClosedLoop.DIGITS);
       while (!isEnough.test(nanos)) {

@@ -10,7 +10,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.api.BackgroundCallback;
@@ -249,7 +248,7 @@ final class ZooKeeperClient implements Client {
   private Backlog startConsumers(SimpleDistributedQueue queue, int consumers) {
     Backlog backlog = new Backlog(consumers);
     for (int i = 0; i < consumers; i++) {
-      Future<?> unused =
+      var _ =
           consumerThreads.submit(() -> {
             while (true) {
               queue.take();

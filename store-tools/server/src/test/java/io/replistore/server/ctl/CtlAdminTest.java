@@ -203,7 +203,7 @@ class CtlAdminTest {
     assertThat(rows).hasSize(9);
     ScheduledJob job = missThreeRuns(run -> {});
     store.kv().put("/flags/rate", "1");
-    var unused = store.coordination().config("/flags/", values -> values.integer("rate", 0));
+    var _ = store.coordination().config("/flags/", values -> values.integer("rate", 0));
     for (MatchResult row : rows) {
       String line = row.group(1) + " " + prepareRepair(row.group(1), job);
       run(0, line);
@@ -241,7 +241,7 @@ class CtlAdminTest {
   private ScheduledJob missThreeRuns(JobHandler settle) {
     Schedule nightly = Schedule.daily(LocalTime.of(2, 0), ZoneOffset.UTC);
     try (Session crashed = store.coordination().openSession()) {
-      var unused = crashed.schedule("settle", nightly, settle, o -> o.partitions(1));
+      var _ = crashed.schedule("settle", nightly, settle, o -> o.partitions(1));
       clock.advance(Duration.ofMinutes(1));
     }
     clock.advance(Duration.ofDays(3));
@@ -256,7 +256,7 @@ class CtlAdminTest {
   @Test
   void missedRuns_areRepeatedOrDismissed() {
     List<Instant> runs = new CopyOnWriteArrayList<>();
-    var unused = missThreeRuns(run -> runs.add(run.dueTime()));
+    var _ = missThreeRuns(run -> runs.add(run.dueTime()));
     assertThat(run(0, "problems")).contains("JOB_FAILED");
     assertThat(run(0, "jobs")).contains("MISSED", "1970-01-01T02:00:00Z  1970-01-03T02:00:00Z");
     assertThat(run(0, "partitions")).contains("job:settle", "[0]");

@@ -105,7 +105,7 @@ public final class SettingsReader {
           Optional<String> property = propertyOf(name);
           if (property.isEmpty()) {
             unknown.put(name, ValueFormats.unquote(text));
-          } else if (!set.computeIfAbsent(property.get(), unused -> text).equals(text)) {
+          } else if (!set.computeIfAbsent(property.get(), _ -> text).equals(text)) {
             throw at(placeOf.apply(name), inTwoSpellings(name));
           }
         });
@@ -144,7 +144,7 @@ public final class SettingsReader {
       } else if (!entries.getOrDefault(list, "").isBlank()) {
         throw inTwoSpellings(list);
       } else {
-        Map<String, String> all = members.computeIfAbsent(list, unused -> new TreeMap<>());
+        Map<String, String> all = members.computeIfAbsent(list, _ -> new TreeMap<>());
         all.put(member.group(2), member.group(2) + "=" + ValueFormats.unquote(text));
         result.put(list, String.join(",", all.values()));
       }

@@ -17,7 +17,7 @@ public final class StackGuard {
    * @throws StackOverflowError otherwise
    */
   public static void check() {
-    long unused = descend(FRAMES, 1, 2, 3, 4);
+    long _ = descend(FRAMES, 1, 2, 3, 4);
   }
 
   /** Each value is needed after the call, so that each frame has to keep them. */

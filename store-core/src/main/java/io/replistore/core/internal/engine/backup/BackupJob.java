@@ -248,7 +248,7 @@ final class BackupJob implements ScheduledBackups {
     long leftNanos = progress.dueNanos() - ticker.nanos();
     if (!hasCheckedAhead && leftNanos <= atMostAQuarter(CHECK_LEAD_MAX)) {
       hasCheckedAhead = true;
-      CompletableFuture<?> unused = creator.dataCheck().compare();
+      var _ = creator.dataCheck().compare();
     }
     if (leftNanos < interval.toNanos()) {
       ticker.schedule(Duration.ofNanos(Math.max(0, leftNanos)), this::wake);
@@ -269,7 +269,7 @@ final class BackupJob implements ScheduledBackups {
       long waitNanos = atMostAQuarter(CHECK_WAIT_MAX);
       checkDeadlineNanos = ticker.nanos() + waitNanos;
       if (!check.isDone()) {
-        CompletableFuture<?> unused = check.thenRun(() -> ticker.schedule(WAKE_DELAY, this::wake));
+        var _ = check.thenRun(() -> ticker.schedule(WAKE_DELAY, this::wake));
         ticker.schedule(Duration.ofNanos(waitNanos), this::wake);
       }
     }

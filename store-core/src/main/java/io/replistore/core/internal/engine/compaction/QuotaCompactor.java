@@ -96,7 +96,7 @@ final class QuotaCompactor implements Proposer, AutoCloseable {
   private CompletableFuture<Outcome> onOutcome(Write write, Outcome outcome) {
     if (!(outcome instanceof Outcome.Rejected rejected
         && rejected.reason() instanceof NoSpaceException)) {
-      CompletableFuture<?> unused = compactIfDue(0);
+      var _ = compactIfDue(0);
       return CompletableFuture.completedFuture(outcome);
     }
     // A follower may not have applied the writes that filled the store yet.
@@ -137,7 +137,7 @@ final class QuotaCompactor implements Proposer, AutoCloseable {
     if (historyToRetain(state.store().meta(), 0).isEmpty()) {
       duty.onIdle();
     } else if (isLeader.getAsBoolean()) {
-      CompletableFuture<?> unused = compactIfDue(0);
+      var _ = compactIfDue(0);
     } else {
       duty.onPaused();
     }
@@ -155,7 +155,7 @@ final class QuotaCompactor implements Proposer, AutoCloseable {
       return other;
     }
     // Inside a stage, so that not even an OutOfMemoryError leaves the compaction in flight forever.
-    CompletableFuture<?> unused =
+    var _ =
         NOT_COMPACTED
             .thenCompose(none -> compact(cost))
             .whenComplete((compacted, failure) -> {

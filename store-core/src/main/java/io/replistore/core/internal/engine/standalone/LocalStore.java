@@ -61,7 +61,7 @@ public final class LocalStore {
     StoreLimits limits = settings.limits();
     MemoryBudget memory = settings.memory();
     ThreadFailures failures = new ThreadFailures();
-    try (ThreadFailures.Scope unused = failures.enter()) {
+    try (var _ = failures.enter()) {
       threads =
           given.isPresent()
               ? Optional.empty()

@@ -146,7 +146,7 @@ public final class LocalState implements AutoCloseable {
       this.ages =
           new StoredAges(store, ticker, threads.compaction(), duties.get(DutyKind.REVISION_AGES));
       this.tableFlush = new MemberTableFlush(store, ticker, threads.compaction());
-      Runnable unused = machine.members().addListener(table -> tableFlush.schedule());
+      Runnable _ = machine.members().addListener(table -> tableFlush.schedule());
       compactor.start();
     } catch (RuntimeException | Error e) {
       store.close();

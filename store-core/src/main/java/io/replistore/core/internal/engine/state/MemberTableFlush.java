@@ -3,7 +3,6 @@ package io.replistore.core.internal.engine.state;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.internal.common.threads.Tasks;
 import io.replistore.core.internal.store.mvcc.MvccStore;
-import io.replistore.core.internal.store.mvcc.ReadView;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
 import java.util.concurrent.Executor;
@@ -46,7 +45,7 @@ final class MemberTableFlush {
 
   private void onDue() {
     isScheduled.set(false);
-    boolean unused = Tasks.isTaken(executor, this::flush);
+    boolean _ = Tasks.isTaken(executor, this::flush);
   }
 
   private void flush() {
@@ -54,7 +53,7 @@ final class MemberTableFlush {
       return;
     }
     // The open view keeps a snapshot from replacing the storage during the flush.
-    try (ReadView unused = store.read()) {
+    try (var _ = store.read()) {
       store.flush();
     } catch (StoreException e) {
       log.debug("cannot flush the member table", e);

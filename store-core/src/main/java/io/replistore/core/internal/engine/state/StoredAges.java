@@ -71,7 +71,7 @@ final class StoredAges {
       Duration longer = interval.multipliedBy(INTERVAL_GROWTH);
       schedule(longer.compareTo(INTERVAL_MAX) < 0 ? longer : INTERVAL_MAX);
       duty.onDue();
-      boolean unused = Tasks.isTaken(executor, this::saveDurably);
+      boolean _ = Tasks.isTaken(executor, this::saveDurably);
     }
   }
 
@@ -82,7 +82,7 @@ final class StoredAges {
     try {
       save();
       // The open view keeps a snapshot from replacing the storage during the flush.
-      try (ReadView unused = store.read()) {
+      try (var _ = store.read()) {
         store.flush();
       }
       duty.onSuccess();

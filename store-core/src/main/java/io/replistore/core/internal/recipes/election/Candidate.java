@@ -243,7 +243,7 @@ final class Candidate implements Candidacy, RecipeLoop.Recipe {
   private CompletableFuture<Void> limited(CompletableFuture<Void> wait) {
     CompletableFuture<Void> over = new CompletableFuture<>();
     Ticker.Timer timeout = context.ticker().schedule(handOverTimeout, () -> over.complete(null));
-    CompletableFuture<?> unused = wait.whenComplete((done, failure) -> over.complete(null));
+    var _ = wait.whenComplete((done, failure) -> over.complete(null));
     return over.thenRun(timeout::cancel);
   }
 
@@ -286,7 +286,7 @@ final class Candidate implements Candidacy, RecipeLoop.Recipe {
     // A listener that outlasts the hand-over has had its time.
     CompletableFuture<Void> last =
         handOverTimeout.isZero() ? calls : handedOver.isDone() ? limited(calls) : handedOver;
-    CompletableFuture<?> unused = last.whenComplete((done, failure) -> left.complete(null));
+    var _ = last.whenComplete((done, failure) -> left.complete(null));
   }
 
   @Override

@@ -239,7 +239,7 @@ final class StoreLeaderWorker implements LeaderWorker {
 
     /** Blocks for one write. */
     void withdraw() {
-      CompletableFuture<?> unused = candidacy.thenAccept(Candidacy::close);
+      var _ = candidacy.thenAccept(Candidacy::close);
     }
 
     private void run(Leadership leadership) {

@@ -54,7 +54,7 @@ public final class AttemptQueue {
 
   private void start(Supplier<CompletableFuture<Void>> attempt) {
     // Composed, so that even an Error completes the future and frees the slot.
-    CompletableFuture<?> unused =
+    var _ =
         CompletableFuture.completedFuture(attempt)
             .thenCompose(Supplier::get)
             .whenComplete((done, failure) -> onFinished(failure));

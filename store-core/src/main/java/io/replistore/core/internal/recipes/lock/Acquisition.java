@@ -290,7 +290,7 @@ public final class Acquisition implements SessionLease.Dependent, Waiters.Waiter
                       session.store().cluster().leader().isEmpty()
                           ? BlockingWaits.noLeader(session.store())
                           : new DeadlineExceededException(limit)));
-      CompletableFuture<?> unused = outcome.whenComplete((held, failure) -> timer.cancel());
+      var _ = outcome.whenComplete((held, failure) -> timer.cancel());
     }
   }
 

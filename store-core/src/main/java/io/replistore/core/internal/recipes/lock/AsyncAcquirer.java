@@ -99,7 +99,7 @@ final class AsyncAcquirer<T> {
       Supplier<CompletableFuture<Optional<Acquisition>>> call,
       Function<Optional<Acquisition>, T> handle) {
     CompletableFuture<Optional<Acquisition>> delivered = new CompletableFuture<>();
-    CompletableFuture<?> unused =
+    var _ =
         delivered.whenComplete((place, failure) -> {
           if (failure != null) {
             result.completeExceptionally(failure);
@@ -130,7 +130,7 @@ final class AsyncAcquirer<T> {
   private CompletableFuture<Acquisition> enterUntil(BoundSession session, Deadline deadline) {
     Acquisition place = enter(session, RequestTimeouts.until(deadline, session.store()));
     Ticker.Timer timer = deadline.whenOver(place::stopWaiting);
-    CompletableFuture<?> unused = place.outcome().whenComplete((held, failure) -> timer.cancel());
+    var _ = place.outcome().whenComplete((held, failure) -> timer.cancel());
     return place.entered().thenApply(entered -> place);
   }
 
@@ -193,7 +193,7 @@ final class AsyncAcquirer<T> {
       throw new UnavailableException("cancelled before it was sent");
     }
     Acquisition place = newPlace.apply(session);
-    Acquisition unused =
+    Acquisition _ =
         calls()
             .step(() -> {
               place.enter(timing);

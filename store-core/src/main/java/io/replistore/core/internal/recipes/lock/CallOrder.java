@@ -133,6 +133,6 @@ record CallOrder(SessionSource sessions, CallOrder.Lines lines) {
             .schedule(
                 BlockingWaits.requestTimeout(deadline, sessions.store()),
                 () -> turn.complete(true));
-    CompletableFuture<?> unused = turn.thenRun(timer::cancel);
+    var _ = turn.thenRun(timer::cancel);
   }
 }

@@ -66,12 +66,12 @@ final class RequestFuture<T> extends CompletableFuture<T> {
 
   RequestFuture(Ticker ticker) {
     this.ticker = ticker;
-    CompletableFuture<?> unused = super.whenComplete(this::settle);
+    var _ = super.whenComplete(this::settle);
   }
 
   /** Runs {@code action} with the outcome, without counting as a consumer. */
   void onOutcome(BiConsumer<@Nullable T, @Nullable Throwable> action) {
-    CompletableFuture<?> unused = twin.whenComplete(action);
+    var _ = twin.whenComplete(action);
   }
 
   /** Like {@link #isDone}, without counting as a use. */
@@ -94,7 +94,7 @@ final class RequestFuture<T> extends CompletableFuture<T> {
     }
     Ticker.Timer timer = ticker.schedule(SUSPENDED_MAX, this::endSuspension);
     onOutcome((value, failure) -> timer.cancel());
-    CompletableFuture<?> unused = resumed.thenRun(timer::cancel).thenRun(again);
+    var _ = resumed.thenRun(timer::cancel).thenRun(again);
     return false;
   }
 
@@ -172,8 +172,7 @@ final class RequestFuture<T> extends CompletableFuture<T> {
     if (isTracked) {
       use();
     } else {
-      CompletableFuture<?> unused =
-          super.whenComplete((value, failure) -> relay(source, value, failure));
+      var _ = super.whenComplete((value, failure) -> relay(source, value, failure));
     }
     return result;
   }
@@ -196,8 +195,7 @@ final class RequestFuture<T> extends CompletableFuture<T> {
   }
 
   private CompletableFuture<T> follow(CompletableFuture<T> limited) {
-    CompletableFuture<?> unused =
-        limited.whenComplete((value, failure) -> relay(this, value, failure));
+    var _ = limited.whenComplete((value, failure) -> relay(this, value, failure));
     return toCompletableFuture();
   }
 

@@ -223,7 +223,7 @@ final class Additions {
       onEnd.accept(this);
       return;
     }
-    CompletableFuture<?> unused =
+    var _ =
         context
             .async()
             .step(cell::readAsync)
@@ -253,7 +253,7 @@ final class Additions {
       return;
     }
     long sentNanos = context.ticker().nanos();
-    CompletableFuture<?> unused =
+    var _ =
         cell.replaceAsync(seen, batch.get(batch.size() - 1).sum, context)
             .whenComplete((outcome, failure) -> {
               if (failure != null) {

@@ -159,7 +159,7 @@ final class ListenerCalls {
     CompletableFuture<Void> returned = new CompletableFuture<>();
     CompletableFuture<Void> before =
         Objects.requireNonNullElse(last.put(partition, returned), DONE);
-    CompletableFuture<?> unused =
+    var _ =
         before.thenRun(() ->
             execute(
                 new Call(

@@ -141,7 +141,7 @@ final class Ownership implements HeldPartition {
             Optional.ofNullable(loss.reason()).or(session::lossReason).orElse(LossReason.CLOSED));
       }
     } finally {
-      CompletionStage<?> unused =
+      var _ =
           done.whenComplete((result, failure) -> {
             if (failure != null) {
               log.warn(

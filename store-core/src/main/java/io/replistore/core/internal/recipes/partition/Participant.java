@@ -93,7 +93,7 @@ final class Participant implements Participation, RecipeLoop.Recipe, SessionLeas
 
   void start() {
     // A rejected listing reaches no listener.
-    CompletableFuture<?> unused = view.ready().whenComplete((listed, failure) -> loop.signal());
+    var _ = view.ready().whenComplete((listed, failure) -> loop.signal());
     view.addListener(
         new ViewListener() {
           @Override
@@ -296,7 +296,7 @@ final class Participant implements Participation, RecipeLoop.Recipe, SessionLeas
     CompletableFuture<Void> returned = context.calls().returned();
     Ticker.Timer timeout =
         sessions.context().ticker().schedule(context.handOverTimeout(), () -> left.complete(null));
-    CompletableFuture<?> unused =
+    var _ =
         returned.thenRun(() -> {
           timeout.cancel();
           left.complete(null);

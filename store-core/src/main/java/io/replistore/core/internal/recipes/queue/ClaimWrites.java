@@ -21,7 +21,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -98,7 +97,7 @@ final class ClaimWrites implements RecipeLoop.Recipe {
       pending.remove(write.claim().value());
       return;
     }
-    CompletableFuture<?> unused =
+    var _ =
         Futures.of(() -> reserve.async().txn(write.request()))
             .whenComplete((result, failure) -> loop.post(() -> onEnd(write, result, failure)));
   }

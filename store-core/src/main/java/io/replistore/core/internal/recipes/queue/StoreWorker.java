@@ -327,8 +327,7 @@ final class StoreWorker implements QueueWorker {
 
     private void end() {
       if (slots.remove(this) && slots.isEmpty() && isStopping.get()) {
-        CompletableFuture<?> unused =
-            Futures.of(() -> storage.store().async().txn(storage.keys().cleanUp()));
+        var _ = Futures.of(() -> storage.store().async().txn(storage.keys().cleanUp()));
       }
       ended.complete(true);
     }

@@ -61,7 +61,7 @@ public record AsyncCalls(
   /** Completes {@code result} from {@code source}; {@code last} runs on the callback thread too. */
   public <S, T> void deliver(
       CompletableFuture<S> source, Function<S, T> last, CompletableFuture<T> result) {
-    CompletableFuture<?> unused =
+    var _ =
         source.handleAsync((value, failure) -> complete(source.thenApply(last), result), threads);
   }
 

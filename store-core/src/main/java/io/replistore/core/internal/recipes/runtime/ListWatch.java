@@ -76,8 +76,7 @@ public final class ListWatch {
       return;
     }
     current = new AtomicReference<>();
-    CompletableFuture<?> unused =
-        Futures.of(handler::list).thenAccept(this::watch).exceptionally(this::retry);
+    var _ = Futures.of(handler::list).thenAccept(this::watch).exceptionally(this::retry);
   }
 
   /**

@@ -129,7 +129,7 @@ public final class BoundSession implements SessionSource {
       TxnRequest request,
       UnaryOperator<TxnOptions> options,
       BiConsumer<@Nullable TxnResult, @Nullable StoreException> then) {
-    CompletableFuture<?> unused =
+    var _ =
         Futures.of(() -> store.async().txn(request, options))
             .whenComplete((response, failure) ->
                 then.accept(response, failure == null ? null : failure(Futures.cause(failure))));
@@ -145,7 +145,7 @@ public final class BoundSession implements SessionSource {
         TxnOptions::serializable,
         (seen, failure) -> {
           if (seen != null && seen.succeeded()) {
-            send(cleanup, (done, ignored) -> {});
+            send(cleanup, (done, _) -> {});
           }
         });
   }
@@ -212,7 +212,7 @@ public final class BoundSession implements SessionSource {
       GracePeriod.await(revokeLater(), deadline.left());
     } catch (StoreException e) {
       gracePeriod().onNoResponse();
-      CompletableFuture<?> unused = revokeLater();
+      var _ = revokeLater();
     }
   }
 

@@ -115,7 +115,7 @@ public final class RecipeLoop {
   public <T> void await(
       CompletableFuture<T> future, Consumer<T> onResult, Consumer<StoreException> onFailure) {
     isWaiting = true;
-    CompletableFuture<?> unused =
+    var _ =
         future.whenComplete((result, failure) ->
             post(() -> {
               isWaiting = false;
@@ -193,7 +193,7 @@ public final class RecipeLoop {
   public void pause(Backoff delays, Runnable then) {
     CompletableFuture<Boolean> over = new CompletableFuture<>();
     Ticker.Timer timer = ticker.schedule(delays.next(), () -> over.complete(true));
-    CompletableFuture<?> unused = over.thenRun(timer::cancel);
+    var _ = over.thenRun(timer::cancel);
     paused = over;
     await(over, done -> then.run(), failure -> {});
   }

@@ -146,7 +146,7 @@ final class Revocations {
   }
 
   private void send(Pending pending) {
-    CompletableFuture<?> unused =
+    var _ =
         pending
             .revocation
             .send()

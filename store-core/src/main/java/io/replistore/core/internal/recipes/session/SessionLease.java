@@ -28,7 +28,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
@@ -246,7 +245,7 @@ public final class SessionLease {
     boolean isStalled = stalled.compareTo(retry) >= 0;
     renewIn(
         isStalled ? retry : validity.minus(stalled).dividedBy(RENEWALS_PER_TTL), regularRenewal);
-    CompletableFuture<?> unused =
+    var _ =
         store
             .leases()
             .keepAlive(id)

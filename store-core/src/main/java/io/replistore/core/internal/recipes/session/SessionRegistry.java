@@ -144,7 +144,7 @@ public final class SessionRegistry implements AutoCloseable {
 
   /** Calls {@code task}, which must not block, when the store closes. It cannot be removed. */
   public void onClose(Runnable task) {
-    CompletableFuture<?> unused = whenClosed.thenRun(task);
+    var _ = whenClosed.thenRun(task);
   }
 
   public void checkOpen() {
@@ -181,7 +181,7 @@ public final class SessionRegistry implements AutoCloseable {
     // Queue consumers need a session to drain a full store.
     AsyncStore reserve = store.withReserve().async();
     long sentNanos = context.ticker().nanos();
-    CompletableFuture<?> unused =
+    var _ =
         grants
             .grant(reserve.leases(), defaults.ttl())
             .thenApply(lease -> keep(reserve, lease, sentNanos, defaults))

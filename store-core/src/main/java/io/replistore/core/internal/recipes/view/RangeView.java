@@ -219,7 +219,7 @@ public final class RangeView implements LiveView {
       }
       waiters.add(revision, waiter);
     }
-    CompletableFuture<?> unused =
+    var _ =
         context
             .fresh()
             .get(range.start(), o -> o.serializable().notOlderThan(revision))

@@ -45,8 +45,7 @@ abstract class LeaseProposal extends TimerWheel.Node {
     } catch (RuntimeException e) {
       sent = CompletableFuture.failedFuture(e);
     }
-    CompletableFuture<?> unused =
-        sent.whenComplete((result, failure) -> outcome.settled(unwrapped(failure)));
+    var _ = sent.whenComplete((result, failure) -> outcome.settled(unwrapped(failure)));
   }
 
   abstract Command command();

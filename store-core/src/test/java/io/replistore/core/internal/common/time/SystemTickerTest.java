@@ -28,7 +28,7 @@ class SystemTickerTest {
     CompletableFuture<Throwable> stopped = new CompletableFuture<>();
     failures.stopBy(stopped::complete);
     OutOfMemoryError error = new OutOfMemoryError("on purpose");
-    try (ThreadFailures.Scope unused = failures.enter();
+    try (var _ = failures.enter();
         SystemTicker clock = new SystemTicker("failing-ticker")) {
       clock.schedule(
           Duration.ZERO,

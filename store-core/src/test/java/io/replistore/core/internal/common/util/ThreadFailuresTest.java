@@ -49,7 +49,7 @@ class ThreadFailuresTest {
   @Test
   void factory_createdOnThreadOfStore_belongsToThatStore() throws InterruptedException {
     ThreadFactory outer;
-    try (ThreadFailures.Scope unused = failures.enter()) {
+    try (var _ = failures.enter()) {
       outer = DaemonThreadFactory.named("outer");
     }
     List<ThreadFactory> inner = new ArrayList<>();

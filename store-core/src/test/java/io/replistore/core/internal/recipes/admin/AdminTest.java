@@ -207,7 +207,7 @@ class AdminTest extends AdminContract {
 
   @Test
   void problems_nameABlockedRecipe_butNotItsCause_andOnlyToItsReaders() {
-    var unused =
+    var _ =
         recipes()
             .election("planner")
             .worker(leadership -> {

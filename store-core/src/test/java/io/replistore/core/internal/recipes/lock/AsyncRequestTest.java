@@ -127,7 +127,7 @@ class AsyncRequestTest extends ScriptedFixture {
 
   @Test
   void callBehindAStalledOne_waitsOnlyUntilItsOwnTimeout() {
-    CompletableFuture<Void> unused = script.delayResponse("async.kv.get");
+    CompletableFuture<Void> _ = script.delayResponse("async.kv.get");
     CompletableFuture<HeldPermits> stalled = semaphore.acquireAsync(LONG);
     CompletableFuture<HeldPermits> next = semaphore.acquireAsync(Duration.ZERO);
     assertThat(next).isNotDone();
@@ -141,7 +141,7 @@ class AsyncRequestTest extends ScriptedFixture {
   @Test
   void semaphoreWhoseQueueCannotBeRead_keepsItsTimeout() {
     store.coordination().semaphore("s", 2).acquire(2, LONG);
-    CompletableFuture<Void> unused = script.delayResponse("async.kv.range");
+    CompletableFuture<Void> _ = script.delayResponse("async.kv.range");
     CompletableFuture<HeldPermits> waiter = semaphore.acquireAsync(LONG);
     clock.advance(LONG.plus(RESPONSE));
 
@@ -157,7 +157,7 @@ class AsyncRequestTest extends ScriptedFixture {
     CompletableFuture<Boolean> delivered = new CompletableFuture<>();
     request.onOutcome((value, failure) -> delivered.complete(request.complete("released")));
 
-    var unused =
+    var _ =
         hasFallback
             ? request.completeOnTimeout("fallback", 0, TimeUnit.SECONDS)
             : request.orTimeout(0, TimeUnit.SECONDS);

@@ -20,7 +20,7 @@ class CallOrderTest extends ScriptedFixture {
 
   private int placesAfter(int calls, Supplier<CompletableFuture<?>> call) {
     for (int i = 0; i < calls; i++) {
-      var unused = call.get();
+      var _ = call.get();
     }
     return places();
   }
@@ -56,7 +56,7 @@ class CallOrderTest extends ScriptedFixture {
 
   @Test
   void attempts_doNotWaitForEachOther() {
-    var unused = recipes.lock("l").tryLockAsync();
+    var _ = recipes.lock("l").tryLockAsync();
     assertThat(resultOf(recipes.lock("l").tryLockAsync())).isEmpty();
   }
 }

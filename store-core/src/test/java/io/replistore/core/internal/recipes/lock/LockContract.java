@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.replistore.api.Revision;
-import io.replistore.api.cluster.Subscription;
 import io.replistore.api.cluster.TimingListener;
 import io.replistore.api.cluster.TimingListener.RecipeEvent;
 import io.replistore.api.coordination.Fenced;
@@ -476,7 +475,7 @@ public abstract class LockContract extends RecipeContract {
             events.add(event);
           }
         };
-    try (Subscription unused = store().monitoring().addTimingListener(listener)) {
+    try (var _ = store().monitoring().addTimingListener(listener)) {
       lock().lock(LONG).close();
       HeldLock held = lock().lock(LONG);
       store().kv().delete(queue("lock/l").get(0).key());

@@ -165,7 +165,7 @@ class LockRetryTest extends ScriptedFixture {
 
   @Test
   void lockAsync_grantOfTheSessionNeverResponds_failsAtTheDeadline() {
-    var unused = script.delayResponse("async.leases.grant");
+    var _ = script.delayResponse("async.leases.grant");
     CompletableFuture<HeldLock> waiter = lock.lockAsync(LONG);
     clock.advance(LONG);
     assertThat(failureOf(waiter)).isInstanceOf(DeadlineExceededException.class);

@@ -35,7 +35,7 @@ public abstract class PartitionContract extends RecipeContract {
   @AfterEach
   void withdrawAll() {
     joined.forEach(one -> {
-      var unused = one.withdraw();
+      var _ = one.withdraw();
     });
   }
 
@@ -259,7 +259,7 @@ public abstract class PartitionContract extends RecipeContract {
         .isInstanceOf(PartitionCountMismatchException.class)
         .hasMessageContaining("has 2 partitions, not 258");
     assertThatThrownBy(group(258)::owners).isInstanceOf(PartitionCountMismatchException.class);
-    var unused = first.withdraw();
+    var _ = first.withdraw();
     awaitQueue("partitions/g/members", 0);
     assertThat(b.calls).as("a still owns partitions of the old count").isEmpty();
 

@@ -141,7 +141,7 @@ class PartitionFaultTest extends ScriptedFixture {
 
   @Test
   void sessionEnds_beforeItsKeysAreDeleted_losesAllAtOnce() {
-    var unused = recipes.openSession().partitions("g", 2).join("a", a);
+    var _ = recipes.openSession().partitions("g", 2).join("a", a);
     a.held.get(0).onLost(losses::add);
     registry.loseAll();
     assertThat(losses).containsExactly(LossReason.EXPIRED);

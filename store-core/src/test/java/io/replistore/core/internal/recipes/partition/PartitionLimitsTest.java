@@ -104,10 +104,10 @@ class PartitionLimitsTest {
       PartitionGroup group = store.coordination().partitions("g", 1);
       Participation first = group.join("a", a);
       for (int i = 1; i < PartitionGroup.PARTICIPANTS_MAX; i++) {
-        var unused = group.join("other", new RecordingParticipant());
+        var _ = group.join("other", new RecordingParticipant());
       }
 
-      var unused = group.join("b", b);
+      var _ = group.join("b", b);
       assertThat(b.rejections).singleElement().asString().contains("participants", "256");
 
       first.close();
@@ -144,7 +144,7 @@ class PartitionLimitsTest {
   @Test
   void defaultSessionLost_rejoins() {
     try (ReplicatedStore store = InMemoryStore.create(o -> o.ticker(ticker))) {
-      var unused = store.coordination().partitions("g", 3).join("a", a);
+      var _ = store.coordination().partitions("g", 3).join("a", a);
       HeldPartition old = a.held.get(0);
 
       store.leases().revoke(store.leases().list().leases().get(0));
@@ -168,7 +168,7 @@ class PartitionLimitsTest {
           };
       PartitionGroup group = store.coordination().partitions("g", 2 * ElasticPool.BLOCKED_MAX);
       try {
-        var unused = group.join("a", blocked, o -> o.handOverTimeout(Duration.ofMillis(100)));
+        var _ = group.join("a", blocked, o -> o.handOverTimeout(Duration.ofMillis(100)));
         RecipeContract.eventually(() -> group.owners().size() == group.count());
 
         store
@@ -203,12 +203,11 @@ class PartitionLimitsTest {
         RecipeContract.eventually(() ->
             group.owners().size() == group.count() && blocked.get() >= ElasticPool.BLOCKED_MAX);
         AtomicInteger events = new AtomicInteger();
-        var unusedWatch =
-            store.watch().prefix("other", signal -> events.addAndGet(signal.events().size()));
+        var _ = store.watch().prefix("other", signal -> events.addAndGet(signal.events().size()));
         store.kv().put("other", "");
         RecipeContract.eventually(() -> events.get() == 1);
 
-        var unused = joined.withdraw();
+        var _ = joined.withdraw();
 
         RecipeContract.eventually(() -> group.owners().size() == ElasticPool.BLOCKED_MAX);
         assertThat(a.calls).containsExactly("assigned 0", "revoked 0");
@@ -234,7 +233,7 @@ class PartitionLimitsTest {
             small)) {
       PartitionGroup group = store.coordination().partitions("g", PartitionGroup.COUNT_MAX);
 
-      var unused = group.join("a", a);
+      var _ = group.join("a", a);
 
       assertThat(a.rejections).singleElement().isInstanceOf(LimitExceededException.class);
       assertThat(a.count("lost")).isPositive().isEqualTo(a.count("assigned"));

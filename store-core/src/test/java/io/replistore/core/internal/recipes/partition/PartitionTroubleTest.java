@@ -52,14 +52,14 @@ class PartitionTroubleTest extends ScriptedFixture {
 
   @Test
   void crashLoop_withAnIdentity_holdsOneShare() {
-    var unused = List.of(group.join("a", a), group.join("b", b));
+    var _ = List.of(group.join("a", a), group.join("b", b));
     for (int i = 0; i < 5; i++) {
       joinAndCrash();
       assertThat(shares()).containsExactly(4, 4, 0);
     }
     long revoked = a.count("revoked");
 
-    var unusedToo = group.join("c", c, o -> o.identity("pod"));
+    var _ = group.join("c", c, o -> o.identity("pod"));
 
     assertThat(shares()).containsExactly(4, 4, 4);
     assertThat(a.count("revoked")).isEqualTo(revoked);
@@ -126,7 +126,7 @@ class PartitionTroubleTest extends ScriptedFixture {
   @Test
   void memberOfRelease040_suspendsTheLimits() {
     a.failsFor = partition -> true;
-    var unused = List.of(group.join("a", a), group.join("b", b));
+    var _ = List.of(group.join("a", a), group.join("b", b));
     pass(Duration.ofSeconds(1));
     assertThat(b.held).hasSize(12);
 
@@ -169,7 +169,7 @@ class PartitionTroubleTest extends ScriptedFixture {
           health.add(registry.blocked().describe());
           return false;
         };
-    var unused = recipes.partitions("one", 1).join("a", a);
+    var _ = recipes.partitions("one", 1).join("a", a);
     for (int i = 0; i < 4; i++) {
       calls.remove().run();
       pass(Duration.ofSeconds(5));

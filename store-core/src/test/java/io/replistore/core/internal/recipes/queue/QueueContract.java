@@ -119,7 +119,7 @@ public abstract class QueueContract extends ManyClientsContract {
         QueueConsumer consumer = session.queue("q").consumer()) {
       Optional<Claim> first = consumer.poll();
       // The second claim, if any, is lost with the session.
-      Optional<Claim> unused = consumer.poll();
+      Optional<Claim> _ = consumer.poll();
       return first.isPresent() && finish(number, first.get()) ? 1 : 0;
     }
   }

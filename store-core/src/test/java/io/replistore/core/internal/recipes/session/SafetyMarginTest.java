@@ -62,7 +62,7 @@ class SafetyMarginTest extends ScriptedFixture {
   @Test
   void partition_holdersGiveUpOneMarginBeforeTheirKeysAreFreed_S8_15() {
     RecordingCandidate candidate = new RecordingCandidate();
-    var unused = holder.election("e").join("a", candidate);
+    var _ = holder.election("e").join("a", candidate);
     Participation participant = holder.partitions("p", 1).join("a", new IdleParticipant());
     List<Fenced> holds =
         List.of(
@@ -156,7 +156,7 @@ class SafetyMarginTest extends ScriptedFixture {
       assertThatThrownBy(() -> coordination.openSession(o -> o.ttl(MARGIN)))
           .isInstanceOf(InvalidConfigException.class);
 
-      var unused = coordination.ephemeralKey("k", "v", o -> o.ttl(MARGIN));
+      var _ = coordination.ephemeralKey("k", "v", o -> o.ttl(MARGIN));
       assertThat(careful.kv().get("k").exists()).isTrue();
     }
   }

@@ -124,7 +124,7 @@ class SessionFaultTest extends ScriptedFixture {
 
   @Test
   void defaultSession_grantNeverResponds_failsAtTheDeadline() {
-    var unused = script.delayResponse("async.leases.grant");
+    var _ = script.delayResponse("async.leases.grant");
     Attempt<BoundSession> caller = awaitDefaultSession();
     clock.advance(LONG);
     assertThat(caller.failure()).isInstanceOf(DeadlineExceededException.class);
@@ -255,7 +255,7 @@ class SessionFaultTest extends ScriptedFixture {
   @Test
   void storeClose_interrupted_keepsTheFlag() {
     Session session = recipes.openSession();
-    var unused = script.delayResponse("async.leases.revoke");
+    var _ = script.delayResponse("async.leases.revoke");
     Thread.currentThread().interrupt();
     registry.close();
     assertThat(Thread.interrupted()).isTrue();

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.replistore.core.OwnThread;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.concurrent.Future;
 
 /** What goes wrong, how the operator repairs it, and which alerts that calls for. */
 final class Incidents {
@@ -116,8 +115,7 @@ final class Incidents {
   private void hangWithALock(Instance holder) {
     timeline.log("a lock is stuck on " + holder.name);
     Instant since = Instant.now();
-    Future<?> unused =
-        OwnThread.run(() -> Http.PLAIN.send("PUT", holder.url("/orders/stuck?amount=0"), ""));
+    var _ = OwnThread.run(() -> Http.PLAIN.send("PUT", holder.url("/orders/stuck?amount=0"), ""));
     Timeline.eventually("the lock is held", () -> !operator.holder("order/stuck").isMissingNode());
     Instance other =
         fleet.inService().stream().filter(one -> one != holder).findAny().orElseThrow();

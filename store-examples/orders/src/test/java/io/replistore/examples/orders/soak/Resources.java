@@ -54,7 +54,7 @@ final class Resources implements AutoCloseable {
   Resources(Fleet fleet, Retention retention) {
     this.fleet = fleet;
     this.diskWarmUp = Duration.ofMinutes(Math.max(WARM_UP.toMinutes(), retention.minutes()));
-    Future<?> unused = clock.scheduleAtFixedRate(this::sample, 0, 10, TimeUnit.SECONDS);
+    var _ = clock.scheduleAtFixedRate(this::sample, 0, 10, TimeUnit.SECONDS);
     Future<?> alsoUnused = clock.scheduleWithFixedDelay(this::sampleHeap, 5, 20, TimeUnit.SECONDS);
   }
 

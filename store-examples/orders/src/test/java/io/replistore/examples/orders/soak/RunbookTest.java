@@ -133,7 +133,7 @@ class RunbookTest {
   }
 
   private void stuckLock() {
-    HeldLock unused = store.coordination().lock("order/stuck").tryLock().orElseThrow();
+    HeldLock _ = store.coordination().lock("order/stuck").tryLock().orElseThrow();
     clock.advance(Duration.ofMinutes(2));
     awaitProblem("LOCK_STUCK");
     JsonNode token = view("locks?name=order/stuck").requiredAt("/items/0/holders/0/token");

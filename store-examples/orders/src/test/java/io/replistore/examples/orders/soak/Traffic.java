@@ -10,7 +10,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -42,7 +41,7 @@ final class Traffic implements AutoCloseable {
   Traffic(Fleet fleet, Timeline timeline, int ordersPerSecond) {
     this.fleet = fleet;
     this.timeline = timeline;
-    Future<?> unused =
+    var _ =
         clock.scheduleAtFixedRate(
             this::arrive, 0, 1_000_000 / ordersPerSecond, TimeUnit.MICROSECONDS);
   }

@@ -186,8 +186,7 @@ record Explanations(
                         : atLeast),
             Runnable::run);
     probe.requestProgress();
-    CompletableFuture<?> unused =
-        calls.pause(PROBE_TIMEOUT).thenRun(() -> oldest.complete(atLeast));
+    var _ = calls.pause(PROBE_TIMEOUT).thenRun(() -> oldest.complete(atLeast));
     return oldest.thenApply(revision -> {
       probe.close();
       return new CompactedException(requested, Collections.max(List.of(revision, atLeast)));

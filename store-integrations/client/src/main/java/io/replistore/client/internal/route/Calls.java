@@ -209,8 +209,7 @@ public final class Calls {
         watchDeadline();
       } else if (login.isNeeded()) {
         watchDeadline();
-        CompletableFuture<?> unused =
-            login.run(connection).whenComplete((done, failure) -> onLogin(failure));
+        var _ = login.run(connection).whenComplete((done, failure) -> onLogin(failure));
       } else if (call.kind() != Call.Kind.RENEWAL && endpoint.link().isFull()) {
         watchDeadline();
         endpoint.link().await(this::dispatch);
@@ -254,7 +253,7 @@ public final class Calls {
       endpoint
           .link()
           .track(call, /* isRepeatable= */ !call.kind().isWrite() || attempts.hasId(), attempt);
-      CompletableFuture<?> unused =
+      var _ =
           attempt.whenComplete((response, failure) -> {
             isInFlight = false;
             if (failure instanceof CallFailure failed) {

@@ -300,7 +300,7 @@ public final class Endpoint {
         known == null ? connect().thenCompose(this::probeFirst) : probe(known, probeTimeout);
     Object identity = new Object();
     probing = identity;
-    CompletableFuture<?> unused =
+    var _ =
         probed.whenComplete((done, error) -> {
           if (!identity.equals(probing)) {
             return; // Its connection has been replaced.

@@ -58,7 +58,7 @@ final class Link {
   void track(Call<?, ?> call, boolean isRepeatable, CompletableFuture<?> response) {
     long id = nextId++;
     inFlight.put(id, new Attempt(call, isRepeatable, loop.nanos(), response));
-    CompletableFuture<?> unused =
+    var _ =
         response.whenComplete((result, failure) -> {
           inFlight.remove(id);
           while (!waiting.isEmpty() && !isFull()) {

@@ -95,7 +95,7 @@ public final class Login {
       return;
     }
     // Responses before and after the timeout rule out a server that is only paused or busy.
-    CompletableFuture<?> unused =
+    var _ =
         responds(connection)
             .thenCompose(isUp -> isUp ? timesOut(connection, checked) : NO)
             .thenCompose(isStuck -> isStuck ? responds(connection) : NO)
@@ -157,7 +157,7 @@ public final class Login {
     User credentials = user.orElseThrow();
     CompletableFuture<Void> done = new CompletableFuture<>();
     running = done;
-    CompletableFuture<?> unused =
+    var _ =
         Futures.of(() -> CompletableFuture.supplyAsync(() -> request(credentials), blocking))
             .whenCompleteAsync((request, failure) -> {}, loop)
             .thenCompose(request -> send(connection, request))
@@ -179,7 +179,7 @@ public final class Login {
     if (login.isDone()) {
       return;
     }
-    CompletableFuture<?> unused =
+    var _ =
         probe(connection, "", TIMEOUT_MIN)
             .whenComplete((response, failure) -> {
               if (failure != null && CallFailure.rejectionOf(failure) == Rejection.TIMED_OUT) {

@@ -85,7 +85,7 @@ final class Redialer {
     if (owner.isWanted()) {
       timer = loop.schedule(nextDelay(), this::dial);
       if (owner.isUrgent() || candidates.isEmpty()) {
-        CompletableFuture<?> unused = owner.connect().thenAccept(this::test);
+        var _ = owner.connect().thenAccept(this::test);
       }
     } else {
       stop();
@@ -104,7 +104,7 @@ final class Redialer {
       return;
     }
     candidates.add(candidate);
-    CompletableFuture<?> unused =
+    var _ =
         owner
             .serves(candidate)
             .thenAccept(serves -> {

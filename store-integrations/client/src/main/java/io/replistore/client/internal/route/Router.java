@@ -16,7 +16,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -140,7 +139,7 @@ public final class Router implements Endpoint.Observer {
   }
 
   private void resolve(Target target) {
-    CompletableFuture<?> unused =
+    var _ =
         transport
             .resolve(target)
             .exceptionally(failure -> List.of())

@@ -100,7 +100,7 @@ public final class GrpcTransport implements Transport {
   }
 
   private void executeUnlessClosed(Runnable task) {
-    boolean unused = Tasks.isTaken(events, task);
+    boolean _ = Tasks.isTaken(events, task);
   }
 
   private NettyChannelBuilder builder(Address address) {

@@ -27,7 +27,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
@@ -125,7 +124,7 @@ public final class Watchers implements WatchStream.Observer {
   }
 
   private void onLoop(Runnable task) {
-    boolean unused = Tasks.isTaken(loop, task); // If not, the watchers have ended.
+    boolean _ = Tasks.isTaken(loop, task); // If not, the watchers have ended.
   }
 
   private void forget(RemoteWatcher watcher) {
@@ -199,7 +198,7 @@ public final class Watchers implements WatchStream.Observer {
     }
     if (login.isNeeded()) {
       isPausing = true;
-      CompletableFuture<?> unused = login.run(connection).whenComplete((done, failure) -> pause());
+      var _ = login.run(connection).whenComplete((done, failure) -> pause());
       return;
     }
     stream = new WatchStream(connection, login.token(), this);

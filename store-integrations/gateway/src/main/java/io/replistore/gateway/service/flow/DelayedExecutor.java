@@ -17,7 +17,7 @@ public record DelayedExecutor(ScheduledExecutorService timer, Executor blocking)
   /** Runs {@code task} after the delay, unless the gateway is closed first. */
   public void in(long millis, Runnable task) {
     try {
-      var unused = timer.schedule(() -> run(task), millis, TimeUnit.MILLISECONDS);
+      var _ = timer.schedule(() -> run(task), millis, TimeUnit.MILLISECONDS);
     } catch (RejectedExecutionException e) {
       // The gateway is being closed.
     }

@@ -44,7 +44,7 @@ class MemberMetadataTest {
       TestMember down = cluster.followers().get(0);
       MemberId id = down.store().cluster().self();
       ReplicatedStore other = cluster.leader().store();
-      try (Subscription unused = follow(down.store(), Duration.ZERO)) {
+      try (var _ = follow(down.store(), Duration.ZERO)) {
         await().until(() -> clientUrls(other, id).equals(URLS));
       }
       down.stop();
@@ -56,7 +56,7 @@ class MemberMetadataTest {
   @Test
   void newCluster_onlyClientsAdvanceTheRevision() {
     try (TestCluster cluster = TestCluster.open();
-        Subscription unused = follow(cluster.leader().store(), MemberMetadata.CALM)) {
+        Subscription _ = follow(cluster.leader().store(), MemberMetadata.CALM)) {
       // The immediate work is done, by a timer and a task; one more timer is pending.
       await().until(() -> threads.getCompletedTaskCount() >= 2 && threads.getQueue().size() == 1);
 

@@ -91,7 +91,7 @@ record DeclarationCheck(
             return result;
           }
         };
-    var unused =
+    var _ =
         binder.bind(
             property,
             type,

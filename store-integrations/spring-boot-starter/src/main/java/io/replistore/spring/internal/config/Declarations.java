@@ -52,7 +52,7 @@ final class Declarations {
       ConfigurationPropertyName name = StoredInputs.relaxed(property);
       stored.add(name);
       for (; !name.isEmpty(); name = name.getParent()) {
-        children.computeIfAbsent(name.getParent(), unused -> new LinkedHashSet<>()).add(name);
+        children.computeIfAbsent(name.getParent(), _ -> new LinkedHashSet<>()).add(name);
       }
     }
   }

@@ -28,7 +28,7 @@ final class Decryption {
         bean(context, "com.ulisesbocchio.jasyptspringboot.EncryptablePropertySourceConverter");
     if (converter != null) {
       // Otherwise a thread of the store would create it, while the start waits for that thread.
-      Object unused = bean(context, "org.jasypt.encryption.StringEncryptor");
+      Object _ = bean(context, "org.jasypt.encryption.StringEncryptor");
     }
   }
 

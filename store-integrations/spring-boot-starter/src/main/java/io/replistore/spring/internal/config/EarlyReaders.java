@@ -49,7 +49,7 @@ final class EarlyReaders {
     this.sources = sources;
     sourcesByName.forEach((name, then) ->
         lookups
-            .computeIfAbsent(StoredInputs.relaxed(name), unused -> new ArrayList<>())
+            .computeIfAbsent(StoredInputs.relaxed(name), _ -> new ArrayList<>())
             .add(new Lookup(name, then)));
   }
 

@@ -36,7 +36,7 @@ public final class EarlyReads implements ApplicationListener<ApplicationEvent>, 
 
     @Override
     public void accept(String name) {
-      sourcesByName.computeIfAbsent(name, unused -> snapshot(sources));
+      sourcesByName.computeIfAbsent(name, _ -> snapshot(sources));
     }
   }
 

@@ -44,7 +44,7 @@ record SetterTypes(Binder binder, Iterable<ConfigurationPropertySource> sources)
         // Spring Boot takes units and formats from the field.
         Field field = ReflectionUtils.findField(type, property.getName());
         Annotation[] formats = field == null ? new Annotation[0] : field.getAnnotations();
-        var unused =
+        var _ =
             binder.bind(
                 name.append(dashed),
                 Bindable.of(ResolvableType.forClass(target)).withAnnotations(formats));

@@ -67,7 +67,7 @@ final class StaleProperties {
         || context.containsBean(ScopedProxyUtils.getTargetBeanName(bean.name()))) {
       return;
     }
-    Map<String, Optional<String>> values = held.computeIfAbsent(bean, unused -> new HashMap<>());
+    Map<String, Optional<String>> values = held.computeIfAbsent(bean, _ -> new HashMap<>());
     boolean isRebound = cloud.rebinds(bean);
     for (String name : names) {
       if (isRebound

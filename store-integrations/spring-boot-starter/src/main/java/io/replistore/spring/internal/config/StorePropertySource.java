@@ -138,7 +138,7 @@ public final class StorePropertySource
   public void afterSingletonsInstantiated() {
     live.track(view, revision -> view.await(revision).thenRun(this::refresh));
     view.addListener(now -> refresh());
-    CompletableFuture<Void> unused = ready.thenRun(this::refresh);
+    CompletableFuture<Void> _ = ready.thenRun(this::refresh);
     refresh();
   }
 

@@ -187,7 +187,7 @@ public final class Jobs
         onPaused(setup);
       }
       vacating.put(setup.id(), vacated);
-      CompletableFuture<?> unused = vacated.thenRun(() -> vacating.remove(setup.id(), vacated));
+      var _ = vacated.thenRun(() -> vacating.remove(setup.id(), vacated));
       names.remove(setup.name());
       ids.remove(setup.id());
       listeners.forEach(Runnable::run);

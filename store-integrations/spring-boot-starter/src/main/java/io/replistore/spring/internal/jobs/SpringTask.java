@@ -50,7 +50,7 @@ record SpringTask(TaskScheduler scheduler, Runnable runnable, Class<?> type, Met
   /** The clock of the scheduler that would run it, which gives a cron trigger its default zone. */
   Clock clock() {
     AtomicReference<Clock> clock = new AtomicReference<>(Clock.system(ZoneId.systemDefault()));
-    Future<?> unused =
+    var _ =
         scheduler.schedule(
             runnable,
             context -> {

@@ -102,7 +102,7 @@ final class WorkerLifecycle implements SmartLifecycle {
   private CompletableFuture<Void> drainPhase() {
     for (WorkerLifecycle other : all.get()) {
       if (other.getPhase() == getPhase()) {
-        CompletableFuture<?> unused = other.drain();
+        var _ = other.drain();
       }
     }
     synchronized (this) {

@@ -71,7 +71,7 @@ public abstract class LeaderRequest<T> implements OpenRequests.Request {
   }
 
   private void awaitResponse(CompletableFuture<T> response, LeaderTracker.View requested) {
-    CompletableFuture<?> unused =
+    var _ =
         response.whenComplete((result, failure) -> {
           if (failure == null) {
             end(result, null);

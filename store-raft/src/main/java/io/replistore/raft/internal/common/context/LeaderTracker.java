@@ -113,7 +113,7 @@ public final class LeaderTracker {
     CompletableFuture<View> change = new CompletableFuture<>();
     long number = numbers.incrementAndGet();
     waiting.put(number, change);
-    CompletableFuture<?> unused = change.whenComplete((next, failure) -> waiting.remove(number));
+    var _ = change.whenComplete((next, failure) -> waiting.remove(number));
     View now = view;
     if (!now.equals(seen)) {
       change.complete(now);

@@ -30,7 +30,7 @@ public record Retries(Ticker ticker, Executor executor) {
   public static <T> void begin(
       Supplier<CompletableFuture<T>> task, BiConsumer<? super T, ? super Throwable> end) {
     try {
-      CompletableFuture<T> unused = task.get().whenComplete(end);
+      CompletableFuture<T> _ = task.get().whenComplete(end);
     } catch (RuntimeException | Error e) {
       end.accept(null, e);
     }
@@ -55,7 +55,7 @@ public record Retries(Ticker ticker, Executor executor) {
    */
   public void after(Duration delay, CompletableFuture<?> event, Runnable task) {
     Runnable once = Tasks.onlyOnce(() -> soon(task));
-    CompletableFuture<Void> unused = event.thenRun(once);
+    CompletableFuture<Void> _ = event.thenRun(once);
     ticker.schedule(
         delay,
         () -> {

@@ -132,7 +132,7 @@ public final class KnownPeers {
     if (header == null) {
       onOlderRelease(id);
     } else {
-      Optional<String> unused = onHeader(id, header, Optional.empty());
+      Optional<String> _ = onHeader(id, header, Optional.empty());
     }
   }
 

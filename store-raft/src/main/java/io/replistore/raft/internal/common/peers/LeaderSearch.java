@@ -85,11 +85,10 @@ public final class LeaderSearch {
     CompletableFuture<Result> result = new CompletableFuture<>();
     CompletableFuture<Result> best = CompletableFuture.completedFuture(Result.NO_CLUSTER);
     for (CompletableFuture<Result> reported : results) {
-      CompletableFuture<?> unused =
-          reported.thenApply(one -> one == Result.LEADER && result.complete(one));
+      var _ = reported.thenApply(one -> one == Result.LEADER && result.complete(one));
       best = best.thenCombine(reported, (one, other) -> one.compareTo(other) > 0 ? one : other);
     }
-    CompletableFuture<?> unused = best.thenApply(result::complete);
+    var _ = best.thenApply(result::complete);
     return result;
   }
 

@@ -187,7 +187,7 @@ public final class Prober {
                       }
                     }))
             .toArray(CompletableFuture<?>[]::new);
-    CompletableFuture<?> unused =
+    var _ =
         CompletableFuture.allOf(polls)
             .whenComplete((all, error) -> result.complete(Set.copyOf(serving)));
     return result;

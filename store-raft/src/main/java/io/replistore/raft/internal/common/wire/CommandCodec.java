@@ -89,7 +89,7 @@ public final class CommandCodec {
   public static byte[] encode(Proposed proposed) {
     byte[] bytes = write(proposed);
     try {
-      Proposed unused = decode(bytes);
+      Proposed _ = decode(bytes);
       return bytes;
     } catch (MalformedMessageException e) {
       throw new InvalidArgumentException(

@@ -90,8 +90,8 @@ public final class RpcCodec {
     try {
       HessianReader in = new HessianReader(message, start);
       HessianReader.requireVersion("request format", in.takeInt("request format"), FORMAT);
-      String unusedCluster = in.takeString("cluster");
-      String unusedTarget = in.takeString("target");
+      String _ = in.takeString("cluster");
+      String _ = in.takeString("target");
       return Optional.of(PeerCall.of(in.takeInt("call"), false));
     } catch (MalformedMessageException e) {
       return Optional.empty(); // the handler reports the error

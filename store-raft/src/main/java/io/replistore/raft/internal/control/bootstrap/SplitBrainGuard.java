@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * Contacts instances that could bootstrap a second cluster, which the regular polls do not reach
@@ -83,7 +82,7 @@ public record SplitBrainGuard(MemberContext context, KnownPeers peers) {
     } else if (!target.equals(HeaderProbe.ANY)) {
       // An initial member may know only the other initial members, and none that can admit it.
       Members members = context.members();
-      CompletableFuture<?> unused =
+      var _ =
           context
               .calls()
               .call(

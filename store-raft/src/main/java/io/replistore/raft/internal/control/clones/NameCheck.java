@@ -104,7 +104,7 @@ public final class NameCheck {
   }
 
   private void follow(CompletableFuture<Optional<CloneSearch.Duplicate>> result) {
-    CompletableFuture<?> unused =
+    var _ =
         result.thenAccept(found ->
             found.ifPresent(duplicate -> loop.execute(() -> onFound(duplicate.original()))));
   }
@@ -120,7 +120,7 @@ public final class NameCheck {
     if (peers.own().hasEntries()) {
       waitFor(null); // The leader had admitted this instance just before the isolation.
     } else {
-      CompletableFuture<?> unused =
+      var _ =
           search
               .originalAt(original)
               .thenAcceptAsync(
@@ -142,7 +142,7 @@ public final class NameCheck {
     if (awaited == null) {
       waitFor(original);
       warn(describeWait(original));
-      CompletableFuture<?> unused = notifyMember(original);
+      var _ = notifyMember(original);
     }
     if (overlap.extend().compareTo(OVERLAP_MAX) > 0) {
       isRejected = true;

@@ -193,7 +193,7 @@ final class CheckCoordinator {
     }
     // A member that misses the result remains due, and asks for another check.
     everyone.forEach(id -> {
-      CompletableFuture<?> unused = calls.send(id, result);
+      var _ = calls.send(id, result);
     });
     return CompletableFuture.completedFuture(null);
   }

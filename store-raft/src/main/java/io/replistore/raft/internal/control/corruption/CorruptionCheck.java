@@ -104,7 +104,7 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
     }
     hasBegun = true;
     if (target != null && isEnabled() && schedule.shouldQuery(view.term())) {
-      CompletableFuture<?> unused = calls.send(target, new CheckCodec.Due());
+      var _ = calls.send(target, new CheckCodec.Due());
     }
     leader.startIfRequested();
   }
@@ -151,7 +151,7 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
     if (message instanceof Result result) {
       record(() -> onResult(result));
     } else {
-      CompletableFuture<?> unused = compare();
+      var _ = compare();
     }
     return new byte[0];
   }

@@ -66,7 +66,7 @@ final class HashPoll {
   }
 
   private void poll(MemberId id, @Nullable Seen before, CompletableFuture<Void> done) {
-    CompletableFuture<?> unused =
+    var _ =
         query
             .apply(id)
             .whenComplete((response, failure) -> {

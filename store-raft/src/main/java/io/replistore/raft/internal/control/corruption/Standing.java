@@ -81,7 +81,7 @@ public final class Standing implements AutoCloseable {
   private synchronized void set(Mark mark, boolean isSet) {
     if (!isClosed && marks.contains(mark) != isSet) {
       storage.set(mark, isSet);
-      boolean unused = isSet ? marks.add(mark) : marks.remove(mark);
+      boolean _ = isSet ? marks.add(mark) : marks.remove(mark);
     }
   }
 

@@ -147,7 +147,7 @@ public final class Readiness {
   public void onChange() {
     MemberId leader = context.leadership().view().leader();
     if (state() != MemberState.SERVING && leader != null && members.others().contains(leader)) {
-      CompletableFuture<?> unused = prober.poll(leader, prober.timeout()).thenRun(this::onRound);
+      var _ = prober.poll(leader, prober.timeout()).thenRun(this::onRound);
     }
   }
 

@@ -33,7 +33,7 @@ final class ReplacementGate {
   /** Asks the leader, which alone knows which voters respond. */
   void refresh() {
     if (applies()) {
-      CompletableFuture<?> unused = leader.get().thenAccept(response -> last = response);
+      var _ = leader.get().thenAccept(response -> last = response);
     }
   }
 

@@ -310,7 +310,7 @@ public final class ForceNewCluster {
             version);
     long base = RANDOM.nextLong() | 1;
     long firstTerm = Math.max(DirectorySeed.termByClock(), summary.lastTerm().value() + 1);
-    Long unused =
+    Long _ =
         DirectorySeed.fill(
             configOf(owner.cluster(), config.self(), directory),
             directory,

@@ -144,7 +144,7 @@ public final class StagedRestore implements AutoCloseable {
     Path directory = newDirectory();
     try {
       Path file = directory.resolve("assembled.backup");
-      BackupSummary unused = archive.assemble(file);
+      BackupSummary _ = archive.assemble(file);
       BackupSummary summary =
           BackupRestore.restore(config, directory, file, RestoreOptions.DEFAULT).summary();
       FileRetries.SYSTEM.delete(file);

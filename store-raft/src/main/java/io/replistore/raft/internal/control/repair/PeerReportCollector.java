@@ -62,7 +62,7 @@ public final class PeerReportCollector {
    */
   private void findLeader(String address) {
     PeerCalls.Target anyMember = PeerCalls.Target.at(members.self(), address);
-    CompletableFuture<?> unused =
+    var _ =
         context
             .calls()
             .call(anyMember, PeerCall.RELAYED_HEALTH, PeerCall.Empty.VALUE, TIMEOUT)
@@ -95,7 +95,7 @@ public final class PeerReportCollector {
    */
   public void checkSuperseded(Consumer<MemberRemovedException> onObsolete) {
     if (isLearner() && !members.table().isEmpty() && isChecking.compareAndSet(false, true)) {
-      CompletableFuture<?> unused =
+      var _ =
           collectReports()
               .thenAccept(peerReports -> {
                 isChecking.set(false);

@@ -17,7 +17,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -147,7 +146,7 @@ public final class UpgradeClock {
   }
 
   private void copyFromLeader(LeaderTracker.View view) {
-    CompletableFuture<?> unused =
+    var _ =
         context
             .callLeader(
                 PeerCall.UPGRADE_PROGRESS, PeerCall.Empty.VALUE, context.config().requestTimeout())

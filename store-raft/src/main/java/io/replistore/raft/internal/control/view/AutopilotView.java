@@ -104,7 +104,7 @@ public record AutopilotView(
     // Applications often close on a thread that has been interrupted.
     boolean wasInterrupted = Thread.interrupted();
     try {
-      Optional<Boolean> unused =
+      Optional<Boolean> _ =
           retryUntilResponse(this::confirmDemotion, deadline, () -> !members.isVoter());
     } catch (UnavailableException e) {
       wasInterrupted = true;
@@ -138,7 +138,7 @@ public record AutopilotView(
   /** Cancels leaving; the leader must be notified before it acts. */
   public void stay() {
     reporter.setLeaving(false);
-    CompletableFuture<?> unused = send();
+    var _ = send();
   }
 
   private <T> Optional<T> retryUntilResponse(

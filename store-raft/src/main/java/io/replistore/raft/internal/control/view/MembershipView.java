@@ -183,7 +183,7 @@ final class MembershipView implements FormerMembershipNames {
       return;
     }
     try {
-      List<Member> unused = change(new MemberChange.Forget(members().self()), deadline());
+      List<Member> _ = change(new MemberChange.Forget(members().self()), deadline());
     } catch (IndeterminateException e) {
       // A removed member is not notified, so it has to ask.
       if (!autopilot.leave(requestTimeout(), requests::isRejected)) {

@@ -97,7 +97,7 @@ final class KeepAliveBatcher {
       return;
     }
     Ticker.Timer hold = timing.ticker().schedule(HOLD_MAX, inFlight::end);
-    CompletableFuture<?> unused =
+    var _ =
         sent.whenComplete((done, failure) -> {
           hold.cancel();
           inFlight.end();
@@ -123,7 +123,7 @@ final class KeepAliveBatcher {
           if (failure != null) {
             batch.forEach(one -> one.end(null, failure));
           } else if (outcomes.size() != ids.size()) {
-            CompletableFuture<?> unused = sendSingly(batch);
+            var _ = sendSingly(batch);
           } else {
             complete(batch, outcomes);
           }
@@ -160,7 +160,7 @@ final class KeepAliveBatcher {
       }
     }
     // Each of these renewals may need a commit, for which no batch waits.
-    CompletableFuture<?> unused = sendSingly(singles);
+    var _ = sendSingly(singles);
     if (!retries.isEmpty()) {
       timing
           .ticker()

@@ -8,7 +8,6 @@ import io.replistore.raft.internal.common.context.LeaderTracker;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.wire.PeerCall;
 import io.replistore.raft.internal.common.wire.RpcCodec;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * Fetches the ages of revisions from each leader that this member follows. Without the ages, a
@@ -27,7 +26,7 @@ public final class LeaderAges implements AutoCloseable {
 
   public static LeaderAges start(MemberContext context, RevisionAges ages) {
     LeaderAges started = new LeaderAges(context, ages);
-    Runnable unused = context.leadership().addListener(started::onLeadership);
+    Runnable _ = context.leadership().addListener(started::onLeadership);
     started.onLeadership(context.leadership().view());
     return started;
   }
@@ -54,7 +53,7 @@ public final class LeaderAges implements AutoCloseable {
     if (closed) {
       return;
     }
-    CompletableFuture<?> unused =
+    var _ =
         context
             .calls()
             .call(

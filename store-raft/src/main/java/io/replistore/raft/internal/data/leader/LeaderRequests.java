@@ -34,7 +34,7 @@ public final class LeaderRequests {
     this.context = context;
     this.open = new OpenRequests<>(context.ticker(), MemberClock.GRACE);
     this.leadership = context.leadership();
-    Runnable unused =
+    Runnable _ =
         leadership.addListener(view -> open.forEach(pending -> pending.onLeadership(view)));
   }
 
@@ -63,7 +63,7 @@ public final class LeaderRequests {
         new PendingRequest<>(here, remote, context.timing().deadline(timeout));
     open.add(pending);
     CompletableFuture<T> response = pending.begin();
-    CompletableFuture<?> unused = response.whenComplete((done, failure) -> open.remove(pending));
+    var _ = response.whenComplete((done, failure) -> open.remove(pending));
     return response;
   }
 
@@ -75,7 +75,7 @@ public final class LeaderRequests {
 
   /** Calls {@code action} with the cause that {@link #close} is given. */
   void onClose(Consumer<StoreException> action) {
-    CompletableFuture<?> unused = closed.thenAccept(action);
+    var _ = closed.thenAccept(action);
   }
 
   MemberContext context() {

@@ -155,7 +155,7 @@ final class ForwardQueue {
     LocalOutcomes local =
         LocalOutcomes.await(
             awaited, earlyEnds, batch, outcomes -> onApplied(batch, outcomes, inFlight));
-    CompletableFuture<?> unused =
+    var _ =
         call.whenComplete((response, error) -> {
           CommitPoint commit = null;
           if (response instanceof RpcCodec.Response.Done done) {
@@ -191,12 +191,12 @@ final class ForwardQueue {
    */
   private void end(Batcher.InFlightBatch inFlight, Supplier<CompletableFuture<?>> notify) {
     if (inFlight.endIfAlone()) {
-      CompletableFuture<?> unused = notify.get();
+      var _ = notify.get();
       return;
     }
     PendingOutcome one = new PendingOutcome(inFlight);
     unreported.add(one);
-    CompletableFuture<?> unused = notify.get().whenComplete((none, failure) -> one.end());
+    var _ = notify.get().whenComplete((none, failure) -> one.end());
   }
 
   /** Each command has its own deadline locally; the leader gets the latest deadline. */

@@ -179,8 +179,7 @@ final class LocalProposal extends PendingProposal {
   private void endWhenReadable(Outcome.Done outcome) {
     if (current.getAndSet(finished) != finished) {
       Duration left = deadline().left();
-      CompletableFuture<?> unused =
-          proposer.readYourWrites().outcome(outcome, left).whenComplete(this::finish);
+      var _ = proposer.readYourWrites().outcome(outcome, left).whenComplete(this::finish);
     }
   }
 

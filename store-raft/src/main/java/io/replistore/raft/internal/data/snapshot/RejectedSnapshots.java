@@ -85,7 +85,7 @@ public final class RejectedSnapshots implements Replicator.ReplicatorStateListen
       read(node.snapshotExecutor().getSnapshotStorage().open());
     }
     if (isDamaged) {
-      boolean unused = transfer.getAsBoolean();
+      boolean _ = transfer.getAsBoolean();
     }
   }
 

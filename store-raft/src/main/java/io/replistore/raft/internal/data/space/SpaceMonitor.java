@@ -125,9 +125,9 @@ public final class SpaceMonitor implements AutoCloseable {
   /** Measures before the Raft node starts, because entries can arrive before the first check. */
   public void start() {
     try {
-      var unusedSize = capacity.hasShrunk(disk.volumeBytes());
+      var _ = capacity.hasShrunk(disk.volumeBytes());
       last = measureSpace();
-      var unused = plan(last);
+      var _ = plan(last);
     } catch (StoreException e) {
       checking.onFailure(e);
     }

@@ -124,7 +124,7 @@ final class DirectoryFiles {
     Set<Object> seen = new HashSet<>();
     Path newest =
         directory.snapshotDirectory().resolve("snapshot_" + directory.newestSnapshotIndex());
-    long unused = bytes(directory.stateDirectory(), TABLE, seen);
+    long _ = bytes(directory.stateDirectory(), TABLE, seen);
     return bytes(newest, TABLE, seen);
   }
 

@@ -7,7 +7,6 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.entity.PeerId;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
@@ -74,7 +73,7 @@ public final class CrashFailover {
   public void onGone(MemberId member, Duration roundTrip, BooleanSupplier isGone) {
     Suspect suspect = new Suspect(member, node.currentTerm(), isGone);
     if (suspect.term == termWithoutLease && members.isVoter()) {
-      Future<?> unused =
+      var _ =
           timers.schedule(
               () -> begin(suspect),
               ROUND_TRIPS_TO_RECONNECT * roundTrip.toNanos(),
@@ -128,6 +127,6 @@ public final class CrashFailover {
 
   private void afterOneTick(Runnable task) {
     long timeoutNanos = TimeUnit.MILLISECONDS.toNanos(node.getOptions().getElectionTimeoutMs());
-    Future<?> unused = timers.schedule(task, timeoutNanos / TICKS, TimeUnit.NANOSECONDS);
+    var _ = timers.schedule(task, timeoutNanos / TICKS, TimeUnit.NANOSECONDS);
   }
 }

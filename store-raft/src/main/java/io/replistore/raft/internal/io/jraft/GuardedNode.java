@@ -82,7 +82,7 @@ public final class GuardedNode extends VotingNode {
 
     // The thread that detects the change must not block on the node's lock.
     electionTimeout.whenChanged(() -> {
-      Future<?> unused = RpcUtils.runInThread(this::adjustTimeouts);
+      var _ = RpcUtils.runInThread(this::adjustTimeouts);
     });
   }
 
@@ -137,7 +137,7 @@ public final class GuardedNode extends VotingNode {
   @Override
   public void onError(RaftException error) {
     if (fsmCaller() != null && fsmCaller().isRunningOnFSMThread()) {
-      Future<?> unused = RpcUtils.runInThread(() -> stepDown(error));
+      var _ = RpcUtils.runInThread(() -> stepDown(error));
     } else {
       stepDown(error);
     }
@@ -376,7 +376,7 @@ public final class GuardedNode extends VotingNode {
   void startElectionAt(PeerId peer) {
     lease.beginTransfer();
     try {
-      boolean unused = replicatorGroup().transferLeadershipTo(peer, 0);
+      boolean _ = replicatorGroup().transferLeadershipTo(peer, 0);
     } finally {
       lease.abandonThrough(currentTerm());
     }

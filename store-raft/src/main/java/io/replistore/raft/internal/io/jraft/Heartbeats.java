@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Future;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -92,7 +91,7 @@ final class Heartbeats implements RaftTimers.HeartbeatSender {
   private void dispatch(Replicator.Heartbeat heartbeat) {
     ThreadId replicator = heartbeat.replicator();
     if (!replicator.mutex().tryLock()) {
-      Future<?> unused = RpcUtils.runInThread(heartbeat::send);
+      var _ = RpcUtils.runInThread(heartbeat::send);
       return;
     }
     try {
@@ -132,7 +131,7 @@ final class Heartbeats implements RaftTimers.HeartbeatSender {
     long now = Utils.monotonicMs();
     if (now - poolUsedMillis >= POOL_USE_MILLIS) {
       poolUsedMillis = now;
-      Future<?> unused = RpcUtils.runInThread(() -> {});
+      var _ = RpcUtils.runInThread(() -> {});
     }
   }
 }

@@ -7,7 +7,6 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.util.ThreadId;
 import io.replistore.raft.shaded.disruptor.RingBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Future;
 
 /**
  * Appends a proposal to the leader's log and sends it to the followers, all on the current thread.
@@ -75,7 +74,7 @@ public final class InlineAppend {
     if (tryLock(replicator)) {
       Replicator.wakeAndUnlock(replicator);
     } else {
-      Future<?> unused = RpcUtils.runInThread(() -> Replicator.wake(replicator));
+      var _ = RpcUtils.runInThread(() -> Replicator.wake(replicator));
     }
   }
 

@@ -57,7 +57,7 @@ final class SharedExecutor extends ThreadPoolExecutor {
 
   @Override
   public void execute(Runnable task) {
-    Future<?> unused = submit(task);
+    var _ = submit(task);
   }
 
   private void run(Runnable task) {

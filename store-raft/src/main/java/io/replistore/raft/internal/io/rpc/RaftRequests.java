@@ -196,7 +196,7 @@ public final class RaftRequests implements RequestHandler {
         reply.reject("the requesting member runs an older release than this cluster allows");
         return;
       }
-      CompletableFuture<Void> unused =
+      CompletableFuture<Void> _ =
           service
               .respond(body, reply.requester(), null)
               .thenAccept(response -> reply.respond(type, response));
@@ -214,7 +214,7 @@ public final class RaftRequests implements RequestHandler {
       reply.respond(type, peers.own().before(new byte[0]));
       return;
     }
-    CompletableFuture<Void> unused =
+    CompletableFuture<Void> _ =
         service
             .respond(MessageHeader.rest(body), reply.requester(), requester)
             .thenAccept(response -> reply.respond(type, peers.own().before(response)));

@@ -39,8 +39,7 @@ class LeaderTrackerTest {
   void changeFrom_whileListenersAreNotified_seesTheNewView() {
     View before = leadership.view();
     List<Boolean> known = new ArrayList<>();
-    Runnable unused =
-        leadership.addListener(view -> known.add(leadership.changeFrom(before).isDone()));
+    Runnable _ = leadership.addListener(view -> known.add(leadership.changeFrom(before).isDone()));
 
     leadership.lead(1);
 

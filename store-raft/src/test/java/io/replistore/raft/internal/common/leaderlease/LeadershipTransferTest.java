@@ -34,7 +34,7 @@ class LeadershipTransferTest {
   }
 
   private void promise(long term) {
-    boolean unused = guard.confirm(term, () -> true, response -> response);
+    boolean _ = guard.confirm(term, () -> true, response -> response);
   }
 
   @Test
@@ -42,7 +42,7 @@ class LeadershipTransferTest {
     context.leadership.lead(3);
     promise(3);
 
-    var unused = transfer.prepare();
+    var _ = transfer.prepare();
 
     assertThat(context.calls.last().kind()).isEqualTo(PeerCall.RELEASE);
     assertThat(context.calls.last().target()).isEqualTo(B);

@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class BootstrapTest {
@@ -232,7 +231,7 @@ class BootstrapTest {
 
     miss(bootstrap, learner);
     ticker.advance(Duration.ofMinutes(11));
-    CompletableFuture<?> unused = bootstrap.poll();
+    var _ = bootstrap.poll();
     bootstrap.onHeader(B, NEW);
     bootstrap.onHeader(C, WAITING);
 

@@ -60,7 +60,7 @@ class OverdueCheckTest {
     MemberTable table =
         new MemberTable(
             voters, Set.of(), Optional.empty(), List.of(), 1, Optional.empty(), List.of(), version);
-    Runnable unused = context.members.follow(new MemberTableHolder(table));
+    Runnable _ = context.members.follow(new MemberTableHolder(table));
     context.leadership.follow(B, 1);
     check =
         new CorruptionCheck(

@@ -61,14 +61,14 @@ class ReadinessTest {
   }
 
   private void responds(MemberId id, ReportResponse response) {
-    CompletableFuture<?> unused = prober.poll(id, prober.timeout());
+    var _ = prober.poll(id, prober.timeout());
     RpcCodec.Payload payload = new RpcCodec.Payload(HealthCodec.encode(response, true));
     context.calls.last().response().complete(new RpcCodec.Response.Done(payload));
   }
 
   private void timesOut(MemberId... ids) {
     for (MemberId id : ids) {
-      CompletableFuture<?> unused = prober.poll(id, prober.timeout());
+      var _ = prober.poll(id, prober.timeout());
       context.calls.last().response().completeExceptionally(new IllegalStateException("timed out"));
     }
   }

@@ -78,7 +78,7 @@ class ReplicationWatchdogTest {
 
   /** The member reports {@code index}, then {@code time} passes. */
   private void report(long index, Duration time) {
-    var unused = prober.poll(B, prober.timeout());
+    var _ = prober.poll(B, prober.timeout());
     byte[] response =
         HealthCodec.encode(
             new ReportResponse(FakeHealth.report(index, index), false, false, Optional.empty()),
@@ -177,7 +177,7 @@ class ReplicationWatchdogTest {
   @Test
   void check_unresponsiveMember_isIgnored() {
     report(50, TIMEOUT);
-    var unused = prober.poll(B, prober.timeout());
+    var _ = prober.poll(B, prober.timeout());
     calls.last().response().completeExceptionally(new IOException("unreachable"));
     watchdog.check();
     ticker.advance(TIMEOUT.multipliedBy(3));

@@ -65,7 +65,7 @@ class KeepAliveBatcherTest {
   private void saturate() {
     for (int before = -1; before < sentSingly.size(); ) {
       before = sentSingly.size();
-      CompletableFuture<?> unused = batcher.keepAlive(LeaseId.of(99), Duration.ofNanos(1));
+      var _ = batcher.keepAlive(LeaseId.of(99), Duration.ofNanos(1));
     }
     sentSingly.clear();
   }

@@ -77,7 +77,7 @@ class LeaseLeaderTest {
   @Test
   void keepAlive_tooManyPendingReads_isNotRejected() {
     leadership.lead(1);
-    CompletableFuture<Void> unused = reads.await(TIMEOUT);
+    CompletableFuture<Void> _ = reads.await(TIMEOUT);
     CompletableFuture<Lease> renewal = leases.keepAlive(LEASE.id(), TIMEOUT);
 
     port.confirmations.get(0).onRead(true);

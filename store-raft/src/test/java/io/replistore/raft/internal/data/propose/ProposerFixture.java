@@ -73,7 +73,7 @@ public final class ProposerFixture {
 
   /** Fills the proposer to capacity. */
   void proposeTwo() {
-    CompletableFuture<Outcome> unused = propose();
-    CompletableFuture<Outcome> unusedToo = propose();
+    CompletableFuture<Outcome> _ = propose();
+    CompletableFuture<Outcome> _ = propose();
   }
 }

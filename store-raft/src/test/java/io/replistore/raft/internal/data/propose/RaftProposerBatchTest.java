@@ -85,8 +85,7 @@ class RaftProposerBatchTest {
 
   /** A closed-loop caller. */
   private void proposeInALoop() {
-    CompletableFuture<?> unused =
-        busy.propose(new Proposal(COMMAND, TIMEOUT)).thenRun(() -> proposeInALoop());
+    var _ = busy.propose(new Proposal(COMMAND, TIMEOUT)).thenRun(() -> proposeInALoop());
   }
 
   @Test

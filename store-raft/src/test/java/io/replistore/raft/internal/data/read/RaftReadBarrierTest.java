@@ -140,7 +140,7 @@ class RaftReadBarrierTest {
   @Test
   void await_roundsHang_limitsConcurrentRounds() {
     leadership.lead(1);
-    CompletableFuture<Void> unused = barrier.await(TIMEOUT);
+    CompletableFuture<Void> _ = barrier.await(TIMEOUT);
     ticker.advance(Duration.ofSeconds(4));
 
     assertThat(port.rounds).hasSize(8);

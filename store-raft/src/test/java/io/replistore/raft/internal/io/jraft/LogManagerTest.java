@@ -260,7 +260,7 @@ class LogManagerTest {
           failedWrite = write;
           return firstWrite.join();
         };
-    var unused = append(1);
+    var _ = append(1);
     await().until(() -> failedWrite == write);
     CompletableFuture<Status> written = append(2);
     CompletableFuture<LogId> last = OwnThread.call(() -> log.getLastLogId(true));

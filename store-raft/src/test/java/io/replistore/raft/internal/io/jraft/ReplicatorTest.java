@@ -279,7 +279,7 @@ class ReplicatorTest {
   private Object onSchedule(Method method, Object[] args) {
     timers.add((Runnable) args[0]);
     return Proxies.of(
-        ScheduledFuture.class, null, (cancel, unused) -> cancelledTimers.incrementAndGet() > 0);
+        ScheduledFuture.class, null, (cancel, _) -> cancelledTimers.incrementAndGet() > 0);
   }
 
   private final class Leader extends NodeImpl {

@@ -187,7 +187,7 @@ final class FencedRuns {
   }
 
   private void release(Hold hold) {
-    CompletableFuture<?> unused =
+    var _ =
         ownership
             .beforeRelease(hold)
             .thenRun(() -> {
@@ -208,7 +208,7 @@ final class FencedRuns {
       all = List.copyOf(owned.values());
     }
     for (Hold hold : all) {
-      CompletableFuture<?> unused = handOver(hold);
+      var _ = handOver(hold);
     }
     checkDrained();
   }

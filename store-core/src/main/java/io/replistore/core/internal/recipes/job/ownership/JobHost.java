@@ -238,7 +238,7 @@ public final class JobHost {
       Supplier<CompletableFuture<T>> request,
       Function<Throwable, Optional<Duration>> pause,
       CompletableFuture<T> result) {
-    CompletableFuture<?> unused =
+    var _ =
         Futures.of(request)
             .whenCompleteAsync(
                 (value, failure) -> {

@@ -81,7 +81,7 @@ public final class JobRegistry {
 
   /** Leaves, and then calls {@code callback}. */
   public void stop(Runnable callback) {
-    CompletableFuture<?> unused = stopOnce().whenComplete((left, e) -> callback.run());
+    var _ = stopOnce().whenComplete((left, e) -> callback.run());
   }
 
   /** Only one caller waits: listeners that stop this at once must not wait for each other. */

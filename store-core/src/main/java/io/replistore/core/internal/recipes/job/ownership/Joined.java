@@ -44,7 +44,7 @@ abstract sealed class Joined permits JoinedElection, JoinedGroup {
                   log.info("left without a release; the keys will expire {}", ownership.scope());
                   over.complete(null);
                 });
-    CompletableFuture<?> unused =
+    var _ =
         withdrawn.whenComplete((none, failure) -> {
           timer.close();
           over.complete(null);

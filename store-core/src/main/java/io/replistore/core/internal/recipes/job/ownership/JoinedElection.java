@@ -61,7 +61,7 @@ final class JoinedElection extends Joined implements CandidateListener {
   void join() {
     try {
       Subscription observation = election.observe(this::onLeader);
-      CompletableFuture<?> unused = runs.drained().thenRun(observation::close);
+      var _ = runs.drained().thenRun(observation::close);
       candidacy.complete(joinWithHandOver());
     } catch (RuntimeException e) {
       candidacy.completeExceptionally(e);

@@ -60,7 +60,7 @@ final class JoinedGroup extends Joined implements RecoveryListener {
   void join() {
     try {
       Subscription observation = group.observe(this::onOwners);
-      CompletableFuture<?> unused = runs.drained().thenRun(observation::close);
+      var _ = runs.drained().thenRun(observation::close);
       participation.complete(
           group.join(self, this, o -> o.handOverTimeout(HAND_OVER_TIMEOUT).identity(self)));
     } catch (RuntimeException e) {

@@ -125,7 +125,7 @@ public final class Ownership {
     latest = joined;
     isJoined = true;
     open.add(joined);
-    CompletableFuture<?> unused = joined.left().whenComplete((none, e) -> open.remove(joined));
+    var _ = joined.left().whenComplete((none, e) -> open.remove(joined));
     try {
       joined.join();
     } catch (RuntimeException e) {

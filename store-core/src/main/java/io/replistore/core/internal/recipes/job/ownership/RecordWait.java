@@ -45,7 +45,7 @@ final class RecordWait {
       end(release);
     }
     host.post(this::restartTimer);
-    CompletableFuture<?> unused =
+    var _ =
         recorded.whenComplete((result, failure) -> {
           end(release);
           host.post(this::restartTimer);

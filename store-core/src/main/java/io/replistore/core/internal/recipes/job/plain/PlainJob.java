@@ -138,8 +138,7 @@ final class PlainJob implements ScheduledJob {
       runner.start();
       registry.start();
       ownership.join();
-      CompletableFuture<?> unused =
-          scheduleFailure.thenAcceptAsync(this::onScheduleFailure, instance.host()::offload);
+      var _ = scheduleFailure.thenAcceptAsync(this::onScheduleFailure, instance.host()::offload);
       if (instance.sessions() instanceof BoundSession own) {
         sessionLoss = own.sessionLease().loss().add(reason -> abort());
       }
@@ -180,7 +179,7 @@ final class PlainJob implements ScheduledJob {
       return false;
     }
     registry.stop(() -> {});
-    CompletableFuture<?> unused = ownership.left().whenComplete((none, e) -> left.complete(null));
+    var _ = ownership.left().whenComplete((none, e) -> left.complete(null));
     return true;
   }
 

@@ -91,7 +91,7 @@ public final class PlainJobs {
     try {
       job = new PlainJob(instance, name, schedule, handler, options, this::onEnded);
     } catch (Throwable e) {
-      CompletableFuture<?> unused = release(instance, name);
+      var _ = release(instance, name);
       throw e;
     }
     open.add(job);

@@ -114,7 +114,7 @@ public final class DueRun {
     }
     started.add(partition);
     CompletableFuture<Outcome> outcome = new CompletableFuture<>();
-    CompletableFuture<?> unused =
+    var _ =
         outcome.thenAccept(how -> {
           dispatcher
               .events()

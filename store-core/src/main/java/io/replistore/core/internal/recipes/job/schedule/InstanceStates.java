@@ -151,7 +151,7 @@ public final class InstanceStates {
   /** Writes the state until that succeeds, or a later call takes over. Does not block. */
   void refresh() {
     long own = refreshes.incrementAndGet();
-    CompletableFuture<?> unused =
+    var _ =
         host.retry(
             () -> write("running"),
             cause ->

@@ -160,7 +160,7 @@ public final class JobRunner implements HoldListener {
     timer.cancel();
     if (dispatcher.isCancelled()) {
       if (!dispatcher.hasOpenRuns()) {
-        CompletableFuture<?> unused =
+        var _ =
             partitions
                 .releaseAll()
                 .thenRun(() -> ownership.removeListener(this))

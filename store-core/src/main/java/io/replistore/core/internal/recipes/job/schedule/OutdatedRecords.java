@@ -52,7 +52,7 @@ final class OutdatedRecords {
     isBusy = true;
     List<Rejection> batch = List.copyOf(waiting);
     waiting.clear();
-    CompletableFuture<?> unused =
+    var _ =
         host.retry(
                 () -> CompletableFuture.supplyAsync(() -> deleteAll(batch), host::offload),
                 cause -> Optional.empty())

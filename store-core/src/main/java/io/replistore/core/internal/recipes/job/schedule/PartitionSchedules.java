@@ -143,8 +143,7 @@ final class PartitionSchedules {
     if (host.nanos() - checkpointNanos >= 0
         && active.stream().anyMatch(PartitionSchedule::isDirty)) {
       checkpointNanos = host.nanos() + checkpoint.toNanos();
-      CompletableFuture<?> unused =
-          writeAll(active.stream().filter(PartitionSchedule::isDirty).toList());
+      var _ = writeAll(active.stream().filter(PartitionSchedule::isDirty).toList());
     }
     return active;
   }
@@ -164,7 +163,7 @@ final class PartitionSchedules {
     Predecessors found = new Predecessors(id, keys, ownership, holds, now());
     long sinceNanos = host.nanos();
     Backoff backoff = RecordWriter.backoff();
-    CompletableFuture<?> unused =
+    var _ =
         host.retry(
                 () ->
                     CompletableFuture.supplyAsync(() -> claimAndRead(holds, found), host::offload),
@@ -240,7 +239,7 @@ final class PartitionSchedules {
       events.onCatchingUp((int) late);
     }
     // All at once, so that they share a run.
-    CompletableFuture<?> unused =
+    var _ =
         writeAll(adopted)
             .thenRun(() -> {
               adopted.forEach(PartitionSchedule::adopted);
@@ -291,7 +290,7 @@ final class PartitionSchedules {
     NextRun next = cadence.afterDowntime(NextRun.at(partition.record().next()), downtime.end());
     if (!keepsEachTick() && next.missed() != null) {
       plan(partition, next, "no instance was running; one late run has replaced these");
-      CompletableFuture<?> unused = save(partition, partition.record().withNext(next.due(), now()));
+      var _ = save(partition, partition.record().withNext(next.due(), now()));
     }
   }
 
@@ -340,15 +339,14 @@ final class PartitionSchedules {
               .withLast(run)
               .withNext(outcome == Outcome.INTERRUPTED ? due : cadence.following(due, now), now);
     }
-    CompletableFuture<?> unused =
-        save(partition, record.withFailures(record.failures().after(run)));
+    var _ = save(partition, record.withFailures(record.failures().after(run)));
   }
 
   void miss(PartitionSchedule partition, Instant due) {
     Instant now = now();
     giveUp(partition, new NextRun.Missed(due), "the scheduler did not start it in time");
     if (!partition.record().next().isAfter(due)) {
-      CompletableFuture<?> unused =
+      var _ =
           save(
               partition,
               partition

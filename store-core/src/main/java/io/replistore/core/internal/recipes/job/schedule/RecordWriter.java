@@ -83,7 +83,7 @@ final class RecordWriter {
 
   private void send(PartitionSchedule partition, Write write) {
     JobRecord sent = partition.record(); // A retry may send a later one.
-    CompletableFuture<?> unused =
+    var _ =
         host.retry(() -> put(partition), cause -> pauseAfter(cause, partition, write))
             .whenComplete((isHeld, failure) -> {
               if (failure == null) {
@@ -106,7 +106,7 @@ final class RecordWriter {
       return;
     }
     long writes = partition.writes();
-    CompletableFuture<?> unused =
+    var _ =
         outdated
             .delete(partition.hold, partition.record())
             .thenAccept(isDone -> {

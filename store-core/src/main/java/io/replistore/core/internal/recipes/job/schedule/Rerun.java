@@ -69,7 +69,7 @@ final class Rerun implements RunListener {
   public void onEnd(PartitionSchedule partition, Instant due, Outcome outcome, boolean wasCalled) {
     host.post(() -> {
       LastRun run = new LastRun(due, starts.get(partition), partitions.now(), outcome, host.name());
-      CompletableFuture<?> unused =
+      var _ =
           partitions.write(
               partition,
               wasCalled ? ended(partition.record(), run) : pendingAgain(partition.record()));

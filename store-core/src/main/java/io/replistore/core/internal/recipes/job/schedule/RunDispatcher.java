@@ -12,7 +12,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Predicate;
@@ -187,7 +186,7 @@ final class RunDispatcher {
     }
     calls.keySet().forEach(PartitionSchedule::rerunDispatched);
     Subscription expiry = host.after(RERUN_QUEUED_MAX, run::withdraw);
-    CompletableFuture<?> unused =
+    var _ =
         rerun
             .over()
             .thenAccept(isComplete -> {

@@ -44,7 +44,7 @@ final class IndexTrie {
   List<Node> expand(Node node, Consumer<Version> leaves) {
     List<Node> large = new ArrayList<>();
     Version next = node.first();
-    Bytes unused = versions.skipPast(next.position());
+    Bytes _ = versions.skipPast(next.position());
     while (next != null && Arrays.compareUnsigned(next.position(), node.last()) <= 0) {
       byte[] end = childEnd(node, next.position());
       List<Version> read = new ArrayList<>();

@@ -64,7 +64,7 @@ final class CacheFiller {
 
   /** Has the filler's thread read {@code key}, unless that thread is far behind. */
   void repeat(Table table, byte[] key) {
-    boolean unused = sampled.offer(() -> fill.accept(table, key));
+    boolean _ = sampled.offer(() -> fill.accept(table, key));
   }
 
   private void run() {

@@ -235,7 +235,7 @@ class LifecyclePathsTest {
   void failedSync_stops() {
     open();
     c.disk().failOneSync(Duration.ZERO);
-    var unused = a.store().async().kv().put("other", "v");
+    var _ = a.store().async().kv().put("other", "v");
     awaitEvent("FAIL");
     assertStopped(StorageException.class);
     c.stop();
@@ -280,7 +280,7 @@ class LifecyclePathsTest {
 
   /** Closes the store in its process, which stays up. */
   private void close() {
-    var unused =
+    var _ =
         c.call(() -> {
           c.store().close();
           return true;
@@ -306,7 +306,7 @@ class LifecyclePathsTest {
 
   private void fillDisk() {
     c.disk().fill();
-    var unused = a.store().async().kv().put("other", "v");
+    var _ = a.store().async().kv().put("other", "v");
     awaitEvent("FILL_DISK");
     assertRejects(UnavailableException.class);
     assertThat(c.store().status().failure()).containsInstanceOf(StorageException.class);

@@ -126,7 +126,7 @@ public final class SettingsReporter {
       return;
     }
     roundsSince = 0;
-    CompletableFuture<?> unused =
+    var _ =
         send()
             .whenComplete((isMember, error) -> {
               isWaiting = error == null && !isMember;
@@ -156,7 +156,7 @@ public final class SettingsReporter {
           context.calls().call(anyMember, PeerCall.ANNOUNCE, settings, timeout);
       requested.add(response.thenAccept(first::complete).exceptionally(error -> null));
     }
-    CompletableFuture<?> unused =
+    var _ =
         CompletableFuture.allOf(requested.toArray(CompletableFuture<?>[]::new))
             .thenRun(() -> first.completeExceptionally(new NotLeaderSignal()));
     return first;

@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * Spreads the news of members that have moved. Each member reports outdated addresses to the
@@ -76,7 +75,6 @@ public final class AddressUpdates {
 
   private void report(MemberId to, MemberId moved, String address) {
     Duration timeout = context.config().electionTimeout();
-    CompletableFuture<?> unused =
-        context.calls().call(to, PeerCall.MOVED, Map.entry(moved, address), timeout);
+    var _ = context.calls().call(to, PeerCall.MOVED, Map.entry(moved, address), timeout);
   }
 }

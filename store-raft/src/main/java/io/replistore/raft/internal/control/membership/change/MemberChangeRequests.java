@@ -77,7 +77,7 @@ public final class MemberChangeRequests {
         new PendingChange(new Request(ChangeNumbers.ofApplication(), change), deadline);
     open.add(pending);
     CompletableFuture<List<Member>> after = pending.begin();
-    CompletableFuture<?> unused = after.whenComplete((done, failure) -> open.remove(pending));
+    var _ = after.whenComplete((done, failure) -> open.remove(pending));
     return after;
   }
 

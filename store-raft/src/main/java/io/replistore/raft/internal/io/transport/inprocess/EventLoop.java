@@ -75,7 +75,7 @@ public final class EventLoop {
       running = executor;
     }
     if (running != null) {
-      Future<?> unused = submit(running, task, delayNanos);
+      var _ = submit(running, task, delayNanos);
     }
   }
 

@@ -20,7 +20,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import javax.net.ssl.SSLEngine;
 
@@ -47,7 +46,7 @@ final class Dialer {
   void connect(RemoteMember to, ConnectionListener listener) {
     // TLS may read certificates.
     Executor thread = port.tls().isPresent() ? threads.handshakes() : threads.loop();
-    CompletableFuture<?> unused =
+    var _ =
         Futures.of(() -> resolver.resolve(HostPort.of(to.address()).hostWithoutBrackets()))
             .thenAcceptAsync(found -> prepare(to, found, listener), thread)
             .exceptionally(error -> {
@@ -95,7 +94,7 @@ final class Dialer {
   /** Tries the addresses in turn, because this machine may only be able to reach some of them. */
   private void dial(
       List<InetSocketAddress> addresses, Optional<SSLEngine> engine, DialAttempt attempt) {
-    Future<Void> unused =
+    Future<Void> _ =
         new Bootstrap()
             .group(threads.loop())
             .disableResolver()

@@ -28,17 +28,17 @@ final class Pipelines {
 
   /** Closes the channel; its handlers are notified. */
   static void close(ChannelOutboundInvoker channel) {
-    Future<Void> unused = channel.close();
+    Future<Void> _ = channel.close();
   }
 
   /** Sends the bytes; on failure the channel is closed and its handlers are notified. */
   static void send(ChannelOutboundInvoker channel, ByteBuf bytes, ChannelFutureListener listener) {
-    Future<Void> unused = channel.writeAndFlush(bytes).addListener(listener);
+    Future<Void> _ = channel.writeAndFlush(bytes).addListener(listener);
   }
 
   /** Runs {@code action} when the channel has closed. */
   static void onClosed(Channel channel, Runnable action) {
-    Future<Void> unused = channel.closeFuture().addListener(done -> action.run());
+    Future<Void> _ = channel.closeFuture().addListener(done -> action.run());
   }
 
   /** Adds the handlers for TLS, which come first. */

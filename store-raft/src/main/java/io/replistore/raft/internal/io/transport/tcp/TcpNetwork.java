@@ -87,7 +87,7 @@ public final class TcpNetwork implements Network {
       // Connections have their own allocator, so Netty need not build the pools of its default.
       if (System.getProperty(ALLOCATOR) == null) {
         System.setProperty(ALLOCATOR, "unpooled");
-        ByteBufAllocator unused = ByteBufAllocator.DEFAULT;
+        ByteBufAllocator _ = ByteBufAllocator.DEFAULT;
         System.clearProperty(ALLOCATOR);
       }
     }

@@ -8,7 +8,6 @@ import io.replistore.core.internal.common.util.ThreadFailures;
 import io.replistore.raft.shaded.netty.channel.EventLoopGroup;
 import io.replistore.raft.shaded.netty.channel.MultiThreadIoEventLoopGroup;
 import io.replistore.raft.shaded.netty.channel.nio.NioIoHandler;
-import io.replistore.raft.shaded.netty.util.concurrent.Future;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -71,7 +70,7 @@ final class TcpThreads implements AutoCloseable {
   }
 
   void schedule(Duration delay, Runnable task) {
-    Future<?> unused = loop.schedule(failures.guard(task), delay.toNanos(), TimeUnit.NANOSECONDS);
+    var _ = loop.schedule(failures.guard(task), delay.toNanos(), TimeUnit.NANOSECONDS);
   }
 
   /** Resolves host names, which can be slow for names that do not exist. */
@@ -88,7 +87,7 @@ final class TcpThreads implements AutoCloseable {
   public void close() {
     closed = true;
     boolean interrupted = Thread.interrupted();
-    Future<?> unused = loop.shutdownGracefully(0, END_SECONDS_MAX, TimeUnit.SECONDS);
+    var _ = loop.shutdownGracefully(0, END_SECONDS_MAX, TimeUnit.SECONDS);
     for (Thread thread : started) {
       interrupted |= join(thread);
     }

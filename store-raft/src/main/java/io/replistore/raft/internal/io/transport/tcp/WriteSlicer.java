@@ -35,7 +35,7 @@ final class WriteSlicer extends ChannelOutboundHandlerAdapter {
     if (waiting.isEmpty()) {
       if (bytes.readableBytes() <= SLICE_BYTES - unflushedBytes) {
         unflushedBytes += bytes.readableBytes();
-        Future<Void> unused = context.write(bytes, promise);
+        Future<Void> _ = context.write(bytes, promise);
         return;
       }
       scheduleSlice(context);
@@ -54,8 +54,7 @@ final class WriteSlicer extends ChannelOutboundHandlerAdapter {
    * Not {@code execute}, because the loop runs all such tasks before it reads its sockets again.
    */
   private void scheduleSlice(ChannelHandlerContext context) {
-    Future<?> unused =
-        context.executor().schedule(() -> writeSlice(context), 0, TimeUnit.NANOSECONDS);
+    var _ = context.executor().schedule(() -> writeSlice(context), 0, TimeUnit.NANOSECONDS);
   }
 
   private void writeSlice(ChannelHandlerContext context) {
@@ -70,7 +69,7 @@ final class WriteSlicer extends ChannelOutboundHandlerAdapter {
       if (!waiting.isEmpty()) {
         scheduleSlice(context);
       }
-      Future<Void> unused = context.writeAndFlush(slice, written);
+      Future<Void> _ = context.writeAndFlush(slice, written);
     } catch (RuntimeException | Error e) {
       context.fireExceptionCaught(e);
     }

@@ -58,7 +58,7 @@ class VoterPlannerWorldsTest {
         .forEach(one -> one.intent = Intent.NEVER_VOTES);
     for (int i = 0; world.at(Place.VOTER).stream().anyMatch(one -> !one.canVote()); i++) {
       assertThat(i).as("-Dreplistore.seed=%s: %s", seed, world).isLessThan(ROUNDS_MAX);
-      Optional<AutopilotAction> unused = world.round();
+      Optional<AutopilotAction> _ = world.round();
     }
     world.instances.values().forEach(one -> one.isUp = one.ordinal() < world.wanted);
 
@@ -75,7 +75,7 @@ class VoterPlannerWorldsTest {
     try {
       for (int i = 0; i < ROUNDS_WITH_FAULTS; i++) {
         disturb(world);
-        Optional<AutopilotAction> unused = world.round();
+        Optional<AutopilotAction> _ = world.round();
       }
       calm(world);
       if (world.hasQuorum()) {

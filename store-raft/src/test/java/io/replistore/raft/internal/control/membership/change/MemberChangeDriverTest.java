@@ -54,7 +54,7 @@ class MemberChangeDriverTest {
             () -> ++transfers > 0,
             table -> OptionalLong.of(7),
             table -> commonVersion);
-    Runnable unused = members.addListener(driver::wake);
+    Runnable _ = members.addListener(driver::wake);
     return driver;
   }
 
@@ -174,7 +174,7 @@ class MemberChangeDriverTest {
   void wake_promote_leavesTheLearnersThenVotes() {
     bootstrap();
     leadership.lead(1);
-    MemberChangeDriver unused = driver();
+    MemberChangeDriver _ = driver();
     begin(new MemberChange.Promote(C));
 
     assertThat(configuration.changes).containsExactly("-c?", "+c");
@@ -185,7 +185,7 @@ class MemberChangeDriverTest {
   void wake_promotedMemberDoesNotCatchUp_isRolledBack() {
     bootstrap();
     leadership.lead(1);
-    MemberChangeDriver unused = driver();
+    MemberChangeDriver _ = driver();
     configuration.results.addAll(List.of(Result.DONE, Result.NOT_CAUGHT_UP));
     begin(new MemberChange.Promote(C));
 
@@ -224,7 +224,7 @@ class MemberChangeDriverTest {
   void wake_removeAnother_isSettled() {
     bootstrap();
     leadership.lead(1);
-    MemberChangeDriver unused = driver();
+    MemberChangeDriver _ = driver();
     begin(new MemberChange.Remove(B));
 
     assertThat(configuration.changes).containsExactly("-b");
@@ -236,7 +236,7 @@ class MemberChangeDriverTest {
   void wake_demote_becomesALearnerAfterLosingItsVote() {
     bootstrap();
     leadership.lead(1);
-    MemberChangeDriver unused = driver();
+    MemberChangeDriver _ = driver();
     begin(new MemberChange.Demote(B));
     ticker.advance(Duration.ofSeconds(1));
 
@@ -248,7 +248,7 @@ class MemberChangeDriverTest {
   void wake_forget_isRemovedButMayRejoin() {
     bootstrap();
     leadership.lead(1);
-    MemberChangeDriver unused = driver();
+    MemberChangeDriver _ = driver();
     begin(new MemberChange.Forget(B));
 
     assertThat(configuration.changes).containsExactly("-b");
@@ -260,7 +260,7 @@ class MemberChangeDriverTest {
   void wake_removeSelf_transfersLeadershipAndRemovesItselfOnlyIfThatFails() {
     bootstrap();
     leadership.lead(1);
-    MemberChangeDriver unused = driver();
+    MemberChangeDriver _ = driver();
     begin(new MemberChange.Remove(A));
     assertThat(transfers).isEqualTo(1);
     assertThat(configuration.changes).isEmpty();
@@ -274,7 +274,7 @@ class MemberChangeDriverTest {
   void wake_removeSelfAndLeaderChanges_isLeftToTheNewLeader() {
     bootstrap();
     leadership.lead(1);
-    MemberChangeDriver unused = driver();
+    MemberChangeDriver _ = driver();
     begin(new MemberChange.Remove(A));
     leadership.follow(B, 2);
     ticker.advance(Duration.ofSeconds(10));
@@ -287,7 +287,7 @@ class MemberChangeDriverTest {
   void wake_configurationIsBusy_isRetried() {
     bootstrap();
     leadership.lead(1);
-    MemberChangeDriver unused = driver();
+    MemberChangeDriver _ = driver();
     configuration.results.addAll(List.of(Result.BUSY, Result.LOST));
     begin(new MemberChange.Remove(B));
     assertThat(holder.table().pending()).isPresent();
@@ -301,7 +301,7 @@ class MemberChangeDriverTest {
   void wake_stepThrows_isRetried() {
     bootstrap();
     leadership.lead(1);
-    MemberChangeDriver unused = driver();
+    MemberChangeDriver _ = driver();
     configuration.voters.remove(Incarnation.first(B));
     isOutOfMemory = true;
     begin(new MemberChange.Remove(B));

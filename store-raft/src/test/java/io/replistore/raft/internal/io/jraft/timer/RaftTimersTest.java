@@ -7,7 +7,6 @@ import io.replistore.raft.internal.common.context.PauseGate;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -44,7 +43,7 @@ class RaftTimersTest {
     user.set("ann");
     try (RaftTimers timers = new RaftTimers(PREFIX, new PauseGate(), new NoHeartbeats())) {
       CompletableFuture<Optional<String>> seen = new CompletableFuture<>();
-      ScheduledFuture<?> unused =
+      var _ =
           timers.schedule(
               () -> seen.complete(Optional.ofNullable(user.get())), 0, TimeUnit.MILLISECONDS);
 
@@ -59,7 +58,7 @@ class RaftTimersTest {
     try (RaftTimers timers = new RaftTimers(PREFIX, new PauseGate(), new NoHeartbeats())) {
       boolean ranBefore =
           timers.use(() -> {
-            ScheduledFuture<?> unused = timers.schedule(ran::countDown, 0, TimeUnit.MILLISECONDS);
+            var _ = timers.schedule(ran::countDown, 0, TimeUnit.MILLISECONDS);
             await().until(() -> isTimerWaiting());
             return ran.getCount() == 0;
           });

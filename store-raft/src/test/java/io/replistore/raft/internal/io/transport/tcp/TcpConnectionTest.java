@@ -79,6 +79,6 @@ class TcpConnectionTest {
   }
 
   private void send(Peers from, String text) {
-    CompletableFuture<Void> unused = TcpEnds.send(from, there, text).thenAccept(responses::add);
+    CompletableFuture<Void> _ = TcpEnds.send(from, there, text).thenAccept(responses::add);
   }
 }

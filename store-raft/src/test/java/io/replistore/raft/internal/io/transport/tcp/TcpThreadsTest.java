@@ -20,7 +20,7 @@ class TcpThreadsTest {
   private final ThreadFailures failures = new ThreadFailures();
 
   private TcpThreads open() {
-    try (ThreadFailures.Scope unused = failures.enter()) {
+    try (var _ = failures.enter()) {
       return new TcpThreads("a");
     }
   }
@@ -30,7 +30,7 @@ class TcpThreadsTest {
     Pipe pipe = Pipe.open();
     try (TcpThreads threads = open();
         Pipe.SinkChannel sink = pipe.sink();
-        Pipe.SourceChannel unused = pipe.source()) {
+        Pipe.SourceChannel _ = pipe.source()) {
       sink.configureBlocking(false);
       NioSelectableChannelIoHandle<SelectableChannel> failing =
           new NioSelectableChannelIoHandle<>(sink) {

@@ -92,7 +92,7 @@ class WriteSlicerTest {
 
   @Test
   void write_firstSliceFails_reportsTheFailureToThePipeline() {
-    Future<Void> unused = write(LARGE);
+    Future<Void> _ = write(LARGE);
     channel.runScheduledPendingTasks();
 
     promises.get(0).tryFailure(new IOException("reset"));
