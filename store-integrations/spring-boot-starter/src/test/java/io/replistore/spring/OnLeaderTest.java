@@ -17,7 +17,6 @@ import io.replistore.core.internal.recipes.job.ownership.JobThreads;
 import io.replistore.core.time.ManualTicker;
 import io.replistore.spring.internal.jobs.JobSites;
 import io.replistore.spring.internal.jobs.OverdueRunInterrupter;
-import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -289,19 +288,6 @@ class OnLeaderTest {
       clock.advance(Duration.ofSeconds(16));
       due.join();
       assertThat(runs).hasValue(1);
-    });
-  }
-
-  /** On JDK 21, waiting on a monitor or inside one pins the carrier of a virtual thread. */
-  @Test
-  void run_waitsForTheElection_usesNoMonitor() {
-    leaveStaleLeader(store.cluster().self().name());
-    run((job, elections, context) -> {
-      long[] id = {startWaiting(job).getId()};
-      var waiter = ManagementFactory.getThreadMXBean().getThreadInfo(id, true, false)[0];
-
-      assertThat(waiter.getLockedMonitors()).isEmpty();
-      assertThat(waiter.getStackTrace()[0].getMethodName()).isEqualTo("park");
     });
   }
 

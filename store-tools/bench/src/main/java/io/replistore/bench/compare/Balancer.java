@@ -1,5 +1,6 @@
 package io.replistore.bench.compare;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -72,7 +73,7 @@ final class Balancer implements AutoCloseable {
 
   /** Closes only one direction, so that the last responses of a stopping server still arrive. */
   private static void forward(Socket from, Socket to, LongConsumer onChunk) {
-    try (var _ = to::shutdownOutput) {
+    try (Closeable _ = to::shutdownOutput) {
       to.setTcpNoDelay(true);
       InputStream input = from.getInputStream();
       byte[] buffer = new byte[CHUNK_BYTES];
