@@ -709,10 +709,10 @@ public final class RaftStoreConfig {
      * exist. It must not be used for anything else, and must not be copied to another member.
      *
      * <p>A member that has lost its directory may be reopened with an empty one. It catches up from
-     * the other members, and then votes again. Until then, they must form a quorum without it.
-     * <b>Never open it with an old copy</b>: it would have forgotten how it voted since then. The
-     * store detects if a part of the directory is missing or older than the rest, but not if all of
-     * it is old.
+     * the other members, and then votes again, unless the autopilot has promoted a spare learner in
+     * its place. Until then, they must form a quorum without it. <b>Never open it with an old
+     * copy</b>: it would have forgotten how it voted since then. The store detects if a part of the
+     * directory is missing or older than the rest, but not if all of it is old.
      *
      * <p>A member stops if its files are deleted, and {@code close()} then waits until it has saved
      * its data. So close a store in a test before you delete its directory.

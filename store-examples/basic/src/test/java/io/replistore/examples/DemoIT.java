@@ -24,6 +24,9 @@ class DemoIT {
     Path outside = Files.writeString(folder.resolve("outside"), "not ours");
     Files.writeString(tree.resolve("text"), "content");
     Files.write(tree.resolve("empty"), new byte[0]);
+    // More than 1 MiB together, so that an empty member needs a snapshot, as with the JDK's files.
+    Files.write(tree.resolve("first"), new byte[700_000]);
+    Files.write(tree.resolve("second"), new byte[700_000]);
     Files.write(tree.resolve("large"), new byte[2 << 20]);
     Files.createSymbolicLink(tree.resolve("in"), Path.of("text"));
     Files.createSymbolicLink(tree.resolve("out"), outside);
@@ -34,11 +37,11 @@ class DemoIT {
 
     assertThat(status).as("%s", lines).hasValue(0);
     assertThat(lines)
-        .anyMatch(line -> line.contains("3 files with 14 bytes"))
+        .anyMatch(line -> line.contains("5 files with 1,400,014 bytes"))
         .anyMatch(
             line -> line.endsWith("skipped: link out of the tree (1), larger than a value (1)"))
         .anyMatch(line -> line.contains("is closed during writes"))
-        .anyMatch(line -> line.contains("d holds all 3 files with 14 bytes, as on disk"));
+        .anyMatch(line -> line.contains("d holds all 5 files with 1,400,014 bytes, as on disk"));
     assertThat(lines.get(lines.size() - 1)).startsWith("All checks passed");
     assertThat(Path.of(dataDirectory(lines))).doesNotExist();
     assertThat(threadsThatKeepTheJvm()).isEmpty();

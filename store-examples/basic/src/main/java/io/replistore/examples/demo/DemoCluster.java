@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** The members of one cluster in this JVM, on loopback. The first three bootstrap it. */
@@ -24,6 +25,7 @@ final class DemoCluster implements AutoCloseable {
   private static final Duration GRACE_PERIOD = Duration.ofSeconds(3);
 
   private final Path root;
+  private final ReservedPorts ports = new ReservedPorts();
   private final Map<String, String> addresses = new LinkedHashMap<>();
 
   @GuardedBy("this")
@@ -34,16 +36,17 @@ final class DemoCluster implements AutoCloseable {
 
   DemoCluster(Path root) {
     this.root = root;
-    List<Integer> ports = FreePorts.find(INITIAL_MEMBERS.size());
-    for (int i = 0; i < INITIAL_MEMBERS.size(); i++) {
-      addresses.put(INITIAL_MEMBERS.get(i), "127.0.0.1:" + ports.get(i));
-    }
+    INITIAL_MEMBERS.forEach(name -> addresses.put(name, newAddress()));
+  }
+
+  private String newAddress() {
+    return "127.0.0.1:" + ports.reserve();
   }
 
   /** Starts the initial members, and returns when each has served a linearizable read. */
   void startAll() {
     INITIAL_MEMBERS.forEach(this::start);
-    all().forEach(DemoCluster::awaitLeader);
+    all().forEach(DemoCluster::awaitServing);
   }
 
   synchronized ReplicatedStore start(String name) {
@@ -75,13 +78,15 @@ final class DemoCluster implements AutoCloseable {
     return List.copyOf(members.values());
   }
 
-  /** The current leader. */
+  /** Waits until a member leads, and returns it. Another one may take over at any moment. */
   ReplicatedStore leader() {
-    awaitLeader(all().get(0));
+    return Waits.until("a leader", this::findLeader, Optional::isPresent).orElseThrow();
+  }
+
+  private Optional<ReplicatedStore> findLeader() {
     return all().stream()
         .filter(member -> member.status().isLeader())
-        .max(Comparator.comparing(member -> member.status().term()))
-        .orElseThrow(() -> new NotSoException("no member is the leader"));
+        .max(Comparator.comparing(member -> member.status().term()));
   }
 
   /** The open members except {@code other}. */
@@ -93,9 +98,9 @@ final class DemoCluster implements AutoCloseable {
     return member.cluster().self().name();
   }
 
-  /** A linearizable read succeeds once its member knows a leader. */
-  private static void awaitLeader(ReplicatedStore member) {
-    Retries.untilResponse(() -> member.kv().get("/", o -> o.timeout(Retries.TIMEOUT)));
+  /** Waits until {@code member} has caught up and has served a linearizable read. */
+  static void awaitServing(ReplicatedStore member) {
+    Waits.untilAccepted("a read on " + nameOf(member), () -> member.kv().get("/"));
   }
 
   private RaftStoreConfig config(String name) {
@@ -106,6 +111,8 @@ final class DemoCluster implements AutoCloseable {
             .autopilotGracePeriod(GRACE_PERIOD)
             .dataDirectory(root.resolve(name))
             .electionTimeout(ELECTION_TIMEOUT)
+            // Within its timeout, a request survives failovers and is applied at most once.
+            .requestTimeout(Waits.TIMEOUT)
             .rocksDbMemoryBytes(ROCKSDB_MEMORY_BYTES);
     String[] founders =
         addresses.entrySet().stream()
@@ -113,7 +120,7 @@ final class DemoCluster implements AutoCloseable {
             .toArray(String[]::new);
     String address = addresses.get(name);
     return address == null
-        ? builder.self(name, "127.0.0.1:" + FreePorts.find(1).get(0)).join(founders).build()
+        ? builder.self(name, newAddress()).join(founders).build()
         : builder.self(name, address).peers(founders).build();
   }
 
@@ -121,5 +128,6 @@ final class DemoCluster implements AutoCloseable {
   public synchronized void close() {
     closed = true;
     List.copyOf(members.keySet()).forEach(this::stop);
+    ports.close();
   }
 }

@@ -47,7 +47,7 @@ final class EventLog implements WatchHandler {
   List<Event> awaitRevision(Revision revision) {
     lock.lock();
     try {
-      long nanos = Retries.TIMEOUT.toNanos();
+      long nanos = Waits.TIMEOUT.toNanos();
       while (newest().compareTo(revision) < 0) {
         NotSoException.unless(ended == null, "the watcher was ended by " + ended);
         NotSoException.unless(nanos > 0, "the watcher did not see revision " + revision);

@@ -3,7 +3,6 @@ package io.replistore.examples.demo;
 import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
-import io.replistore.api.lease.Lease;
 import io.replistore.api.watch.Event;
 import java.time.Duration;
 import java.util.List;
@@ -24,21 +23,21 @@ final class Expiry {
   /** Returns the resulting writes; the last one is the deletion on expiry. */
   List<Change> show(EventLog log) {
     long granted = System.nanoTime(); // before the request, since the response may be slow
-    Lease lease = store.leases().grant(TTL);
-    Revision put = store.kv().put(KEY, Bytes.utf8("up"), o -> o.lease(lease.id())).revision();
+    // One write grants the lease and attaches the key, so the lease cannot expire in between.
+    Revision put = store.kv().put(KEY, Bytes.utf8("up"), o -> o.ttl(TTL)).revision();
     List<Event> events = log.awaitRevision(put.next());
     long lived = System.nanoTime() - granted;
     Event last = events.get(events.size() - 1);
     NotSoException.unless(
         last.type() == Event.Type.DELETE && last.key().equals(KEY),
         "the watcher saw no delete of the key on the lease");
-    NotSoException.unless(lived >= lease.ttl().toNanos(), "the lease expired early");
+    NotSoException.unless(lived >= TTL.toNanos(), "the lease expired early");
     NotSoException.unless(!store.kv().get(KEY).exists(), "the key outlived its lease");
     narrator.tell(
         "lease",
         lived,
         "a lease of %d ms expired; the watcher saw %s deleted",
-        lease.ttl().toMillis(),
+        TTL.toMillis(),
         KEY);
     return List.of(Change.put(KEY, put), new Change(Event.Type.DELETE, KEY, last.revision()));
   }

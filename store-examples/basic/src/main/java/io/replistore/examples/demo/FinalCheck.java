@@ -69,8 +69,7 @@ final class FinalCheck {
 
   private Stream<KeyValue> localRange(String prefix) {
     return member.kv().stream(
-        KeyRange.prefix(prefix),
-        o -> o.serializable().notOlderThan(revision).timeout(Retries.TIMEOUT));
+        KeyRange.prefix(prefix), o -> o.serializable().notOlderThan(revision));
   }
 
   private void compareFile(KeyValue stored, ImportedFile file) {

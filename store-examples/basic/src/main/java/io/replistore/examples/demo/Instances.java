@@ -2,15 +2,12 @@ package io.replistore.examples.demo;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.Member;
-import java.time.Duration;
+import io.replistore.api.cluster.Membership;
 import java.util.List;
 
-/** Adds, wipes and removes members, while autopilot maintains three voters. */
+/** Wipes, adds and removes members, while autopilot maintains three voters. */
 final class Instances {
   private static final String NEWCOMER = "d";
-
-  /** A membership change takes several steps, with pauses between them. */
-  private static final Duration CHANGE_MAX = Duration.ofMinutes(1);
 
   private final DemoCluster cluster;
   private final Narrator narrator;
@@ -20,55 +17,63 @@ final class Instances {
     this.narrator = narrator;
   }
 
+  /** The disk is lost first, because a spare learner could get the vote of the wiped member. */
   void show() {
-    join();
     loseDisk("b");
+    join();
     leave("c");
-  }
-
-  private void join() {
-    Timed<ReplicatedStore> joined = Timed.of(() -> startReady(NEWCOMER));
-    expectVoters("a", "b", "c");
-    tell("join", joined, "d joins as a learner and catches up");
   }
 
   private void loseDisk(String name) {
     cluster.stop(name);
     cluster.loseDisk(name);
-    Timed<ReplicatedStore> back = Timed.of(() -> startReady(name));
-    expectVoters("a", "b", "c");
-    tell("new disk", back, name + " restarts with an empty disk, catches up, and votes again");
+    step(
+        "new disk",
+        name + " restarts with an empty disk, catches up, and votes again",
+        () -> start(name),
+        List.of("a", "b", "c"));
+  }
+
+  private void join() {
+    step(
+        "join",
+        NEWCOMER + " joins as a learner and catches up",
+        () -> start(NEWCOMER),
+        List.of("a", "b", "c"));
   }
 
   private void leave(String name) {
-    ReplicatedStore leaving = cluster.member(name);
-    Timed<Boolean> left =
-        Timed.of(() -> {
-          leaving.cluster().membership().leave(CHANGE_MAX);
+    Membership membership = cluster.member(name).cluster().membership();
+    step(
+        "leave",
+        name + " leaves the cluster; " + NEWCOMER + " is promoted to voter",
+        () -> {
+          Waits.untilAccepted(name + " to leave", () -> membership.leave(Waits.TIMEOUT));
           cluster.stop(name);
-          return true;
-        });
-    expectVoters("a", "b", NEWCOMER);
-    tell("leave", left, name + " leaves the cluster; " + NEWCOMER + " is promoted to voter");
+        },
+        List.of("a", "b", NEWCOMER));
   }
 
-  private ReplicatedStore startReady(String name) {
+  private void start(String name) {
     ReplicatedStore member = cluster.start(name);
-    member.cluster().awaitReady(CHANGE_MAX);
-    return member;
+    member.cluster().awaitReady(Waits.TIMEOUT);
+    DemoCluster.awaitServing(member);
   }
 
-  private void expectVoters(String... names) {
-    List<String> voters =
-        Retries.untilResponse(() -> cluster.leader().cluster().membership().list()).stream()
-            .filter(Member::voter)
-            .map(member -> member.id().name())
-            .sorted()
-            .toList();
-    NotSoException.unless(voters.equals(List.of(names)), "the voters are " + voters);
+  /** Makes a change, and waits until the autopilot has arrived at {@code voters}. */
+  private void step(String what, String sentence, Runnable change, List<String> voters) {
+    Timed<List<String>> done =
+        Timed.of(() -> {
+          change.run();
+          return Waits.until("the voters " + voters, this::voters, voters::equals);
+        });
+    narrator.tell(what, done.nanos(), "%s", sentence);
   }
 
-  private void tell(String what, Timed<?> timed, String sentence) {
-    narrator.tell(what, timed.nanos(), "%s", sentence);
+  private List<String> voters() {
+    return cluster.leader().cluster().membership().list().stream()
+        .filter(Member::voter)
+        .map(member -> member.id().name())
+        .toList();
   }
 }

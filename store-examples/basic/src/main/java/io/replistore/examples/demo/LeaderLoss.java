@@ -1,11 +1,13 @@
 package io.replistore.examples.demo;
 
 import io.replistore.api.KeyRange;
+import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.watch.Watcher;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Stops the leader while clients write through the followers, and restarts it. */
 final class LeaderLoss {
@@ -38,8 +40,10 @@ final class LeaderLoss {
   private Revision stop(ReplicatedStore leader, Writer writer) {
     String name = DemoCluster.nameOf(leader);
     writer.awaitMore(WRITES);
+    // Does nothing, unless the leader has changed since the writer started.
+    Waits.untilAccepted(
+        name + " to lead", () -> leader.cluster().transferLeadership(leader.cluster().self()));
     writer.beginGap();
-    NotSoException.unless(leader.status().isLeader(), name + " is no longer the leader");
     Revision revision = leader.status().revision();
     long begin = System.nanoTime();
     cluster.stop(name);
@@ -62,12 +66,7 @@ final class LeaderLoss {
         Timed.of(() -> {
           ReplicatedStore member = cluster.start(name);
           Revision newest = writer.newest();
-          Retries.untilResponse(() ->
-              member
-                  .kv()
-                  .get(
-                      Writer.PREFIX,
-                      o -> o.serializable().notOlderThan(newest).timeout(Retries.TIMEOUT)));
+          DemoCluster.awaitServing(member);
           return newest;
         });
     long missed = caughtUp.value().value() - stoppedAt.value();
@@ -77,12 +76,12 @@ final class LeaderLoss {
 
   /** The watcher must have received every applied write, once and in order. */
   private void watched(ReplicatedStore store, KeyRange writes) {
-    List<Change> there =
-        store.kv().range(writes).keyValues().stream()
-            .map(written -> Change.put(written.key(), written.modRevision()))
-            .toList();
+    List<Change> there;
+    try (Stream<KeyValue> stored = store.kv().stream(writes)) {
+      there = stored.map(written -> Change.put(written.key(), written.modRevision())).toList();
+    }
     Timed<List<Change>> seen =
-        Timed.of(() -> Change.of(log.awaitRevision(there.get(there.size() - 1).revision())));
+        Timed.of(() -> Change.of(log.awaitRevision(there.getLast().revision())));
     NotSoException.unless(seen.value().equals(there), "the watcher missed or repeated a write");
     narrator.tell(
         "watch",

@@ -2,6 +2,7 @@ package io.replistore.examples.demo;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.error.UnavailableException;
 import io.replistore.api.kv.PutResult;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -64,8 +65,12 @@ final class TreeImport {
     try {
       one.answer().join();
     } catch (CompletionException e) {
-      // The put is idempotent, so it is safe to retry whatever its outcome was.
-      Retries.untilResponse(() -> store.kv().put(one.file().key(), one.content()));
+      // A put with an unknown outcome could still be applied, and overwrite a later edit.
+      Bytes key = one.file().key();
+      NotSoException.unless(
+          e.getCause() instanceof UnavailableException,
+          "cannot import " + key + ": " + e.getCause());
+      Waits.untilAccepted("the import of " + key, () -> store.kv().put(key, one.content()));
     }
     imported.add(ImportedFile.of(one.file(), one.content()));
     bytes += one.content().length();

@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Writer implements AutoCloseable {
   static final String PREFIX = "/writes/";
-  private static final int WRITES_MAX = 100_000;
 
   private final List<ReplicatedStore> members;
   private final Semaphore acknowledged = new Semaphore(0);
@@ -53,9 +52,10 @@ final class Writer implements AutoCloseable {
   void awaitMore(int count) {
     acknowledged.drainPermits();
     try {
-      boolean came =
-          acknowledged.tryAcquire(count, Retries.TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
-      NotSoException.unless(came, "writes are no longer acknowledged: " + failure());
+      for (int i = 0; i < count; i++) {
+        boolean came = acknowledged.tryAcquire(Waits.TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
+        NotSoException.unless(came, "writes are no longer acknowledged: " + failure());
+      }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new NotSoException("interrupted");
@@ -92,8 +92,8 @@ final class Writer implements AutoCloseable {
   }
 
   private void run() {
-    for (int i = 0; i < WRITES_MAX && !stopping; i++) {
-      String key = String.format(Locale.ROOT, "%s%06d", PREFIX, i);
+    for (int i = 0; !stopping; i++) {
+      String key = String.format(Locale.ROOT, "%s%09d", PREFIX, i);
       write(members.get(i % members.size()), key);
     }
   }
@@ -127,7 +127,7 @@ final class Writer implements AutoCloseable {
   public void close() {
     stopping = true;
     try {
-      thread.join(Retries.TIMEOUT.toMillis());
+      thread.join(Waits.TIMEOUT.toMillis());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
