@@ -113,16 +113,6 @@ public final class StoreLimits {
     return responseBytesMax;
   }
 
-  /**
-   * This is the former name of {@link #responseBytesMax}.
-   *
-   * @deprecated use {@link #responseBytesMax}
-   */
-  @Deprecated(since = "0.4.0")
-  public long answerBytesMax() {
-    return responseBytesMax;
-  }
-
   /** Returns the maximum page size of a stream, in bytes. */
   public int pageBytesMax() {
     return pageBytesMax;
@@ -267,16 +257,6 @@ public final class StoreLimits {
     public Builder responseBytesMax(long bytes) {
       responseBytesMax = bytes;
       return this;
-    }
-
-    /**
-     * This is the former name of {@link #responseBytesMax}.
-     *
-     * @deprecated use {@link #responseBytesMax}
-     */
-    @Deprecated(since = "0.4.0")
-    public Builder answerBytesMax(long bytes) {
-      return responseBytesMax(bytes);
     }
 
     /**

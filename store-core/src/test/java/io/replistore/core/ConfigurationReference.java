@@ -30,7 +30,6 @@ public final class ConfigurationReference {
         Stream.of(type.getDeclaredMethods())
             .filter(method -> Modifier.isPublic(method.getModifiers()))
             .filter(method -> method.getReturnType() == type)
-            .filter(method -> !method.isAnnotationPresent(Deprecated.class))
             .map(Method::getName)
             .toList();
     String name = type.getCanonicalName().substring(type.getPackageName().length() + 1);

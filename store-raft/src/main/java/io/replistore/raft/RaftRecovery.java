@@ -5,7 +5,6 @@ import io.replistore.api.backup.BackupSummary;
 import io.replistore.api.backup.RestoreOptions;
 import io.replistore.api.cluster.DirectorySummary;
 import io.replistore.api.cluster.MemberId;
-import io.replistore.api.cluster.Remains;
 import io.replistore.api.error.BackupFailedException;
 import io.replistore.api.error.CompactedException;
 import io.replistore.api.error.FutureRevisionException;
@@ -103,16 +102,6 @@ public final class RaftRecovery {
   }
 
   /**
-   * The former name.
-   *
-   * @deprecated use {@link #summarize}
-   */
-  @Deprecated(since = "0.4.0")
-  public static Remains inspect(Path directory) {
-    return toRemains(summarize(directory));
-  }
-
-  /**
    * The last resort after a majority of the members has permanently lost its data: bootstraps a new
    * cluster from the data of a surviving member, like etcd's {@code --force-new-cluster}. The new
    * cluster contains everything that this member has received, including entries that it does not
@@ -145,16 +134,6 @@ public final class RaftRecovery {
   }
 
   /**
-   * The former name.
-   *
-   * @deprecated use {@link #forceNewCluster(RaftStoreConfig, Path)}
-   */
-  @Deprecated(since = "0.4.0")
-  public static Remains foundAnew(RaftStoreConfig config, Path survivor) {
-    return toRemains(forceNewCluster(config, survivor));
-  }
-
-  /**
    * Like {@link #forceNewCluster(RaftStoreConfig, Path)}, when machines are gone and connections to
    * them time out.
    *
@@ -165,29 +144,5 @@ public final class RaftRecovery {
       RaftStoreConfig config, Path survivor, Set<MemberId> assumedLost) {
     return ForceNewCluster.forceNewCluster(
         RaftMember::replay, config, survivor, Set.copyOf(assumedLost));
-  }
-
-  /**
-   * The former name.
-   *
-   * @deprecated use {@link #forceNewCluster(RaftStoreConfig, Path, Set)}
-   */
-  @Deprecated(since = "0.4.0")
-  public static Remains foundAnew(
-      RaftStoreConfig config, Path survivor, Set<MemberId> assumedLost) {
-    return toRemains(forceNewCluster(config, survivor, assumedLost));
-  }
-
-  @SuppressWarnings("deprecation")
-  private static Remains toRemains(DirectorySummary summary) {
-    return new Remains(
-        summary.cluster(),
-        summary.member(),
-        summary.clusterId(),
-        summary.members(),
-        summary.lastTerm(),
-        summary.lastIndex(),
-        summary.revision(),
-        summary.findings());
   }
 }

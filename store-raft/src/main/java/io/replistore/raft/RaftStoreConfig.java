@@ -315,16 +315,6 @@ public final class RaftStoreConfig {
     return autopilotGracePeriod;
   }
 
-  /**
-   * The former name.
-   *
-   * @deprecated use {@link #autopilotGracePeriod}
-   */
-  @Deprecated(since = "0.4.0")
-  public Duration patience() {
-    return autopilotGracePeriod;
-  }
-
   /** The failure domain of this member; empty if it is not set. */
   public String zone() {
     return zone;
@@ -347,16 +337,6 @@ public final class RaftStoreConfig {
 
   /** Whether this member never bootstraps a cluster, except from a restored backup. */
   public boolean neverBootstraps() {
-    return neverBootstraps;
-  }
-
-  /**
-   * The former name.
-   *
-   * @deprecated use {@link #neverBootstraps}
-   */
-  @Deprecated(since = "0.4.0")
-  public boolean neverFounds() {
     return neverBootstraps;
   }
 
@@ -624,16 +604,6 @@ public final class RaftStoreConfig {
     }
 
     /**
-     * The former name.
-     *
-     * @deprecated use {@link #initialMembers}
-     */
-    @Deprecated(since = "0.4.0")
-    public Builder founders(String... names) {
-      return initialMembers(names);
-    }
-
-    /**
      * Prevents this member from bootstrapping an empty cluster. Once the cluster is running, set it
      * on all members: then not even the loss of all disks at once creates a new cluster under the
      * old name, unless you restore a backup. Default: the member bootstraps a cluster with the
@@ -642,16 +612,6 @@ public final class RaftStoreConfig {
     public Builder neverBootstraps() {
       neverBootstraps = true;
       return this;
-    }
-
-    /**
-     * The former name.
-     *
-     * @deprecated use {@link #neverBootstraps}
-     */
-    @Deprecated(since = "0.4.0")
-    public Builder neverFounds() {
-      return neverBootstraps();
     }
 
     /**
@@ -1075,16 +1035,6 @@ public final class RaftStoreConfig {
     public Builder autopilotGracePeriod(Duration duration) {
       autopilotGracePeriod = Objects.requireNonNull(duration, "duration");
       return this;
-    }
-
-    /**
-     * The former name.
-     *
-     * @deprecated use {@link #autopilotGracePeriod}
-     */
-    @Deprecated(since = "0.4.0")
-    public Builder patience(Duration duration) {
-      return autopilotGracePeriod(duration);
     }
 
     /**

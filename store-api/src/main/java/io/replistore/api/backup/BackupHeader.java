@@ -11,7 +11,9 @@ import java.util.Optional;
  *
  * @param format the format version
  * @param cluster the name of the cluster
- * @param founding the cluster ID; see {@link #clusterId}
+ * @param clusterId the cluster ID, a random number chosen at bootstrap, as 16 hexadecimal digits;
+ *     empty if the cluster has none. A cluster that was bootstrapped again under the same name has
+ *     a different ID
  * @param member the member that wrote the backup
  * @param revision the revision of the backup: it contains every write up to this one, and none
  *     after it
@@ -27,33 +29,13 @@ import java.util.Optional;
 public record BackupHeader(
     int format,
     String cluster,
-    Optional<String> founding,
+    Optional<String> clusterId,
     MemberId member,
     Revision revision,
     Optional<Revision> compactRevision,
     long liveBytes,
     Instant createdAt,
     String release) {
-
-  /**
-   * Returns the cluster ID, a random number chosen at bootstrap, as 16 hexadecimal digits; empty if
-   * the cluster has none. A cluster that was bootstrapped again under the same name has a different
-   * ID.
-   */
-  public Optional<String> clusterId() {
-    return founding;
-  }
-
-  /**
-   * This is the former name of {@link #clusterId}.
-   *
-   * @deprecated use {@link #clusterId}
-   */
-  @Deprecated(since = "0.4.0")
-  @Override
-  public Optional<String> founding() {
-    return founding;
-  }
 
   /** Returns whether the store as it was at {@code wanted} can be read from the backup. */
   public boolean isReadableAt(Revision wanted) {

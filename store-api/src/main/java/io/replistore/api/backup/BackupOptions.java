@@ -53,16 +53,6 @@ public record BackupOptions(
   }
 
   /**
-   * This is the former name of {@link #withoutHistory}.
-   *
-   * @deprecated use {@link #withoutHistory}
-   */
-  @Deprecated(since = "0.4.0")
-  public BackupOptions presentOnly() {
-    return withoutHistory();
-  }
-
-  /**
    * Limits the write rate to {@code bytes} per second, to leave disk and network bandwidth for
    * other work.
    *

@@ -21,7 +21,7 @@ import java.util.function.UnaryOperator;
  * @param keepWeekly the number of weeks for which the last backup of the week is kept, counting
  *     only weeks that have one
  * @param options the content and rate limit of the backups
- * @param changesEvery the interval of incremental backups; see {@link #incrementalEvery()}
+ * @param incrementalEvery the interval of incremental backups; empty for none
  */
 public record BackupSchedule(
     Duration every,
@@ -29,7 +29,7 @@ public record BackupSchedule(
     int keepDaily,
     int keepWeekly,
     BackupOptions options,
-    Optional<Duration> changesEvery) {
+    Optional<Duration> incrementalEvery) {
   /** The maximum interval between backups. */
   public static final Duration EVERY_MAX = Duration.ofDays(365);
 
@@ -50,7 +50,7 @@ public record BackupSchedule(
    */
   public BackupSchedule {
     check("every", every);
-    changesEvery.ifPresent(interval -> check("incrementalEvery", interval));
+    incrementalEvery.ifPresent(interval -> check("incrementalEvery", interval));
     requireAtLeast("keepLast", keepLast, 1);
     requireAtLeast("keepDaily", keepDaily, 0);
     requireAtLeast("keepWeekly", keepWeekly, 0);
@@ -71,28 +71,28 @@ public record BackupSchedule(
 
   /** Makes a backup every {@code interval}. */
   public BackupSchedule every(Duration interval) {
-    return new BackupSchedule(interval, keepLast, keepDaily, keepWeekly, options, changesEvery);
+    return new BackupSchedule(interval, keepLast, keepDaily, keepWeekly, options, incrementalEvery);
   }
 
   /** Keeps the newest {@code count} backups. */
   public BackupSchedule keepLast(int count) {
-    return new BackupSchedule(every, count, keepDaily, keepWeekly, options, changesEvery);
+    return new BackupSchedule(every, count, keepDaily, keepWeekly, options, incrementalEvery);
   }
 
   /** Keeps the last backup of each of {@code days} days. */
   public BackupSchedule keepDaily(int days) {
-    return new BackupSchedule(every, keepLast, days, keepWeekly, options, changesEvery);
+    return new BackupSchedule(every, keepLast, days, keepWeekly, options, incrementalEvery);
   }
 
   /** Keeps the last backup of each of {@code weeks} weeks. */
   public BackupSchedule keepWeekly(int weeks) {
-    return new BackupSchedule(every, keepLast, keepDaily, weeks, options, changesEvery);
+    return new BackupSchedule(every, keepLast, keepDaily, weeks, options, incrementalEvery);
   }
 
   /** Sets the content and rate limit of the backups. */
   public BackupSchedule options(UnaryOperator<BackupOptions> changed) {
     return new BackupSchedule(
-        every, keepLast, keepDaily, keepWeekly, changed.apply(options), changesEvery);
+        every, keepLast, keepDaily, keepWeekly, changed.apply(options), incrementalEvery);
   }
 
   /**
@@ -105,31 +105,5 @@ public record BackupSchedule(
   public BackupSchedule incrementalEvery(Duration interval) {
     return new BackupSchedule(
         every, keepLast, keepDaily, keepWeekly, options, Optional.of(interval));
-  }
-
-  /**
-   * This is the former name of {@link #incrementalEvery(Duration)}.
-   *
-   * @deprecated use {@link #incrementalEvery(Duration)}
-   */
-  @Deprecated(since = "0.4.0")
-  public BackupSchedule changesEvery(Duration interval) {
-    return incrementalEvery(interval);
-  }
-
-  /** Returns the interval of incremental backups; empty for none. */
-  public Optional<Duration> incrementalEvery() {
-    return changesEvery;
-  }
-
-  /**
-   * This is the former name of {@link #incrementalEvery()}.
-   *
-   * @deprecated use {@link #incrementalEvery()}
-   */
-  @Deprecated(since = "0.4.0")
-  @Override
-  public Optional<Duration> changesEvery() {
-    return changesEvery;
   }
 }

@@ -43,20 +43,6 @@ public record AutopilotStatus(
     waiting = List.copyOf(waiting);
   }
 
-  /** Returns the status of a store without an autopilot, all of whose members are reachable. */
-  static AutopilotStatus manual(List<Member> members) {
-    int voters = (int) members.stream().filter(Member::voter).count();
-    return new AutopilotStatus(
-        members,
-        OptionalInt.empty(),
-        voters - (voters / 2 + 1),
-        List.of(),
-        Optional.empty(),
-        Optional.empty(),
-        "membership is managed manually",
-        Steps.NONE);
-  }
-
   /** A kind of automatic membership change. */
   public enum Action {
     /** Adds an instance as a learner. */

@@ -157,21 +157,7 @@ public interface Membership {
    *
    * @throws io.replistore.api.error.UnavailableException if no leader responds in time
    */
-  @SuppressWarnings("deprecation")
-  default AutopilotStatus autopilotStatus() {
-    // The new names default to the former ones, which existing implementations override.
-    return arrangement().toStatus();
-  }
-
-  /**
-   * This is the former name of {@link #autopilotStatus}.
-   *
-   * @deprecated use {@link #autopilotStatus}
-   */
-  @Deprecated(since = "0.4.0")
-  default Arrangement arrangement() {
-    return Arrangement.of(AutopilotStatus.manual(list()));
-  }
+  AutopilotStatus autopilotStatus();
 
   /**
    * Pauses the autopilot until {@link #resumeAutopilot} is called on any member. The pause survives
@@ -180,34 +166,10 @@ public interface Membership {
    *
    * @return the current members
    */
-  default List<Member> pauseAutopilot() {
-    return holdArranging();
-  }
-
-  /**
-   * This is the former name of {@link #pauseAutopilot}.
-   *
-   * @deprecated use {@link #pauseAutopilot}
-   */
-  @Deprecated(since = "0.4.0")
-  default List<Member> holdArranging() {
-    return list();
-  }
+  List<Member> pauseAutopilot();
 
   /** Resumes the autopilot after {@link #pauseAutopilot}. */
-  default List<Member> resumeAutopilot() {
-    return resumeArranging();
-  }
-
-  /**
-   * This is the former name of {@link #resumeAutopilot}.
-   *
-   * @deprecated use {@link #resumeAutopilot}
-   */
-  @Deprecated(since = "0.4.0")
-  default List<Member> resumeArranging() {
-    return list();
-  }
+  List<Member> resumeAutopilot();
 
   /**
    * Removes this member from the cluster gracefully, before its application is decommissioned. If

@@ -113,18 +113,7 @@ public interface Monitoring {
    * Returns the status of the autopilot on the leader; empty on all other members. {@link
    * Membership#autopilotStatus} queries the leader instead.
    */
-  @SuppressWarnings("deprecation")
   default Optional<AutopilotStatus> autopilotStatus() {
-    return arrangement().map(status -> status.toStatus());
-  }
-
-  /**
-   * This is the former name of {@link #autopilotStatus}.
-   *
-   * @deprecated use {@link #autopilotStatus}
-   */
-  @Deprecated(since = "0.4.0")
-  default Optional<Arrangement> arrangement() {
     return Optional.empty();
   }
 

@@ -37,7 +37,7 @@ import java.util.function.Consumer;
  * @param connectionsMax concurrent connections; additional ones are closed immediately
  * @param callsMax concurrent calls, streams and lock waiters, each counted across all connections.
  *     One connection gets at most half as many streams and waiters together
- * @param answerBytesMax see {@link #responseBytesMax}
+ * @param responseBytesMax the bytes of large responses in flight, across all connections
  * @param requestTimeout the request timeout; clients may set a shorter deadline, but not a longer
  *     one. It does not limit the removal phase of a physical compaction, and uploading a request
  *     may take 10x as long
@@ -53,7 +53,7 @@ public record GatewayLimits(
     int requestBytesMax,
     int connectionsMax,
     int callsMax,
-    long answerBytesMax,
+    long responseBytesMax,
     Duration requestTimeout,
     int connectionCallsMax,
     long watchBytesMax,
@@ -77,7 +77,7 @@ public record GatewayLimits(
     require("requestBytesMax", requestBytesMax);
     require("connectionsMax", connectionsMax);
     require("callsMax", callsMax);
-    require("responseBytesMax", answerBytesMax);
+    require("responseBytesMax", responseBytesMax);
     require("requestTimeout", requestTimeout.toMillis());
     require("connectionCallsMax", connectionCallsMax);
     require("watchBytesMax", watchBytesMax);
@@ -89,14 +89,14 @@ public record GatewayLimits(
       int requestBytesMax,
       int connectionsMax,
       int callsMax,
-      long answerBytesMax,
+      long responseBytesMax,
       Duration requestTimeout,
       int connectionCallsMax) {
     this(
         requestBytesMax,
         connectionsMax,
         callsMax,
-        answerBytesMax,
+        responseBytesMax,
         requestTimeout,
         connectionCallsMax,
         DERIVED,
@@ -108,13 +108,13 @@ public record GatewayLimits(
       int requestBytesMax,
       int connectionsMax,
       int callsMax,
-      long answerBytesMax,
+      long responseBytesMax,
       Duration requestTimeout) {
     this(
         requestBytesMax,
         connectionsMax,
         callsMax,
-        answerBytesMax,
+        responseBytesMax,
         requestTimeout,
         Integer.MAX_VALUE);
   }
@@ -142,33 +142,7 @@ public record GatewayLimits(
 
   /** Returns a copy with another budget for responses in flight. */
   public GatewayLimits withResponseBytesMax(long bytes) {
-    return with(copy -> copy.answerBytesMax = bytes);
-  }
-
-  /**
-   * The former name.
-   *
-   * @deprecated use {@link #withResponseBytesMax}
-   */
-  @Deprecated(since = "0.4.0")
-  public GatewayLimits withAnswerBytesMax(long bytes) {
-    return withResponseBytesMax(bytes);
-  }
-
-  /** The bytes of large responses in flight, across all connections. */
-  public long responseBytesMax() {
-    return answerBytesMax;
-  }
-
-  /**
-   * The former name.
-   *
-   * @deprecated use {@link #responseBytesMax}
-   */
-  @Deprecated(since = "0.4.0")
-  @Override
-  public long answerBytesMax() {
-    return answerBytesMax;
+    return with(copy -> copy.responseBytesMax = bytes);
   }
 
   /** Returns a copy with another request timeout. */
@@ -210,7 +184,7 @@ public record GatewayLimits(
         copy.requestBytesMax,
         copy.connectionsMax,
         copy.callsMax,
-        copy.answerBytesMax,
+        copy.responseBytesMax,
         copy.requestTimeout,
         copy.connectionCallsMax,
         copy.watchBytesMax,
@@ -221,7 +195,7 @@ public record GatewayLimits(
     int requestBytesMax = requestBytesMax();
     int connectionsMax = connectionsMax();
     int callsMax = callsMax();
-    long answerBytesMax = answerBytesMax();
+    long responseBytesMax = responseBytesMax();
     Duration requestTimeout = requestTimeout();
     int connectionCallsMax = connectionCallsMax();
     long watchBytesMax = watchBytesMax();

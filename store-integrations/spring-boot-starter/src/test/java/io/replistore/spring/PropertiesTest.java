@@ -75,32 +75,20 @@ class PropertiesTest {
     return catchThrowableOfType(InvalidConfigException.class, this::config);
   }
 
-  @Test
-  void formerNames_stillWork() {
-    set("founders", "x, y");
-    set("tls.authorities", "member.pem");
-    variables(Map.of("REPLISTORE_GATEWAY_TLS_AUTHORITIES", "gateway.pem"));
-
-    assertThat(bound().initialMembers()).containsExactly("x", "y");
-    assertThat(bound().tls().trustedCa()).hasFileName("member.pem");
-    assertThat(bound().gateway().tls().trustedCa()).hasFileName("gateway.pem");
-  }
-
-  @Test
-  void formerName_contradictsTheCurrentOne_isRejected() {
-    set("founders", "x,y");
-    set("initial-members", "x,z");
-
-    assertThat(failure())
-        .hasMessageContainingAll("replistore.founders", "replistore.initial-members");
-  }
-
   @ParameterizedTest
-  @ValueSource(strings = {"founders", "initial-members"})
-  void initialMembers_invalid_namesThePropertyThatWasSet(String property) {
-    set(property, "x,y");
+  @ValueSource(strings = {"founders", "tls.authorities", "gateway.tls.authorities"})
+  void formerName_isRejectedAsUnknown(String property) {
+    set(property, "x");
 
     assertThat(failure().option()).isEqualTo("replistore." + property);
+    assertThat(failure()).hasMessageContaining("is not a");
+  }
+
+  @Test
+  void initialMembers_invalid_namesTheProperty() {
+    set("initial-members", "x,y");
+
+    assertThat(failure().option()).isEqualTo("replistore.initial-members");
   }
 
   @Test

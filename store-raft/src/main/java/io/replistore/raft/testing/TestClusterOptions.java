@@ -90,16 +90,6 @@ public final class TestClusterOptions {
   }
 
   /**
-   * The former name.
-   *
-   * @deprecated use {@link #awaitTimeout}
-   */
-  @Deprecated(since = "0.4.0")
-  public TestClusterOptions patience(Duration duration) {
-    return awaitTimeout(duration);
-  }
-
-  /**
    * Sets options of all members, for example limits or a shorter election timeout. Names, addresses
    * and the directory are set by the cluster itself. A second call adds to the first one.
    */

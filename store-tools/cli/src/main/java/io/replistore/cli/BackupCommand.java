@@ -31,9 +31,7 @@ final class BackupCommand implements Callable<Integer> {
       description = "The backup file to write. An existing file is replaced atomically.")
   private Path file;
 
-  @Option(
-      names = {"--without-history", "--present-only"},
-      description = "Omit the history of keys.")
+  @Option(names = "--without-history", description = "Omit the history of keys.")
   private boolean withoutHistory;
 
   private final Output out;

@@ -143,10 +143,11 @@ final class InspectCommand implements Callable<Integer> {
     if (FolderReport.hasBackups(file)) {
       return inspectFolder();
     }
-    if (form.json) {
-      return inspectDirectoryAsJson();
-    }
     DirectorySummary summary = RaftRecovery.summarize(file);
+    if (form.json) {
+      out.json(summary);
+      return Replistore.DONE;
+    }
     row("cluster", summary.cluster());
     row("cluster ID", summary.clusterId().orElse("none"));
     row("member", summary.member());
@@ -156,12 +157,6 @@ final class InspectCommand implements Callable<Integer> {
         .members()
         .forEach(one -> row(one.voter() ? "voter" : "learner", one.id() + " at " + one.address()));
     summary.findings().forEach(finding -> row("warning", finding));
-    return Replistore.DONE;
-  }
-
-  @SuppressWarnings("deprecation") // Scripts rely on the field names of the former type.
-  private int inspectDirectoryAsJson() {
-    out.json(RaftRecovery.inspect(file));
     return Replistore.DONE;
   }
 

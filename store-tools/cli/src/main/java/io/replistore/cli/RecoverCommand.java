@@ -90,7 +90,7 @@ final class RecoverCommand implements Callable<Integer> {
     private Path key;
 
     @Option(
-        names = {"--trusted-ca", "--authorities"},
+        names = "--trusted-ca",
         paramLabel = "FILE",
         required = true,
         description = "The CA certificates (PEM).")

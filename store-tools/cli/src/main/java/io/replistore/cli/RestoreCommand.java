@@ -180,7 +180,7 @@ final class RestoreCommand implements Callable<Integer> {
       case "keyBytesMax" -> builder.keyBytesMax(intOf(name, number));
       case "valueBytesMax" -> builder.valueBytesMax(intOf(name, number));
       case "requestBytesMax" -> builder.requestBytesMax(intOf(name, number));
-      case "responseBytesMax", "answerBytesMax" -> builder.responseBytesMax(number);
+      case "responseBytesMax" -> builder.responseBytesMax(number);
       case "quotaBytes" -> builder.quotaBytes(number);
       case "leaseTtlMax" -> builder.leaseTtlMax(Duration.ofMillis(number));
       default ->

@@ -15,8 +15,6 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The commands that work on data directories; {@link DocumentedCommandsTest} runs them on a
@@ -64,13 +62,12 @@ class DirectoryCommandsTest {
 
     assertThat(CommandRun.of("diff", backup, again).status()).isZero();
     assertThat(CommandRun.of("inspect", data, "--json").out())
-        .contains("\"founding\"")
+        .contains("\"clusterId\"")
         .contains("\"cluster\":\"local\"", "\"member\":\"a\"");
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"--without-history", "--present-only"})
-  void backup_withoutHistory_omitsEarlierValues(String option) {
+  @Test
+  void backup_withoutHistory_omitsEarlierValues() {
     try (TestCluster cluster = TestCluster.open(o -> o.size(1).directory(data))) {
       cluster.member("a").store().kv().put("key", "earlier");
       cluster.member("a").store().kv().put("key", "current");
@@ -80,23 +77,22 @@ class DirectoryCommandsTest {
     Path present = root.resolve("present");
 
     assertThat(CommandRun.of("backup", member, whole).status()).isZero();
-    assertThat(CommandRun.of("backup", member, present, option).status()).isZero();
+    assertThat(CommandRun.of("backup", member, present, "--without-history").status()).isZero();
 
     assertThat(CommandRun.of("inspect", whole, "key", "--revision", 2).out()).contains("earlier");
     assertThat(CommandRun.of("inspect", present, "key", "--revision", 2).status()).isNotZero();
     assertThat(CommandRun.of("inspect", present, "key").out()).contains("current");
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"responseBytesMax", "answerBytesMax"})
-  void restore_responseLimit_isApplied(String name) {
-    assertRejected(restore("--limit", name + "=0"), "responseBytesMax must be positive: 0");
-    assertThat(restore("--limit", name + "=100000000").status()).isZero();
+  @Test
+  void restore_responseLimit_isApplied() {
+    assertRejected(
+        restore("--limit", "responseBytesMax=0"), "responseBytesMax must be positive: 0");
+    assertThat(restore("--limit", "responseBytesMax=100000000").status()).isZero();
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"--trusted-ca", "--authorities"})
-  void recover_caFileIsMissing_namesIt(String option) {
+  @Test
+  void recover_caFileIsMissing_namesIt() {
     restore();
     Path tls = Path.of("../../store-raft/src/test/resources/tls");
 
@@ -108,7 +104,7 @@ class DirectoryCommandsTest {
             tls.resolve("member.pem"),
             "--key",
             tls.resolve("member.key.pem"),
-            option,
+            "--trusted-ca",
             root.resolve("missing-ca.pem"));
 
     assertRejected(run, "missing-ca.pem");

@@ -2,7 +2,6 @@ package io.replistore.core.internal.engine;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.backup.BackupStatus;
-import io.replistore.api.cluster.Arrangement;
 import io.replistore.api.cluster.AutopilotStatus;
 import io.replistore.api.cluster.CertificateStatus;
 import io.replistore.api.cluster.Monitoring;
@@ -99,12 +98,6 @@ record EngineMonitoring(
   @Override
   public Optional<AutopilotStatus> autopilotStatus() {
     return cluster.autopilotStatus();
-  }
-
-  @Deprecated
-  @Override
-  public Optional<Arrangement> arrangement() {
-    return autopilotStatus().map(Arrangement::of);
   }
 
   @Override

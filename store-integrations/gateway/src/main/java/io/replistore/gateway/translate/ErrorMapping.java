@@ -1,6 +1,5 @@
 package io.replistore.gateway.translate;
 
-import io.replistore.api.error.AnswerTooLargeException;
 import io.replistore.api.error.CompactedException;
 import io.replistore.api.error.ConditionFailedException;
 import io.replistore.api.error.CorruptionException;
@@ -26,9 +25,9 @@ import io.replistore.api.error.NotLearnerException;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.OverloadedException;
 import io.replistore.api.error.QuorumAtRiskException;
+import io.replistore.api.error.ResponseTooLargeException;
 import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreClosedException;
-import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.error.UnsupportedFormatException;
 import io.replistore.gateway.shaded.etcd.KvPb.DeleteRangeRequest;
@@ -66,7 +65,7 @@ public final class ErrorMapping {
     REJECTIONS.put(InvalidDurationException.class, EtcdStatus.LEASE_TOO_LONG);
     REJECTIONS.put(NoSpaceException.class, EtcdStatus.NO_SPACE);
     REJECTIONS.put(OverloadedException.class, EtcdStatus.TOO_MANY_REQUESTS);
-    REJECTIONS.put(responseTooLarge(), EtcdStatus.RESPONSE_TOO_LARGE);
+    REJECTIONS.put(ResponseTooLargeException.class, EtcdStatus.RESPONSE_TOO_LARGE);
     REJECTIONS.put(NotPermittedException.class, EtcdStatus.NOT_PERMITTED);
     REJECTIONS.put(LeaseKeysOutsideException.class, EtcdStatus.NOT_PERMITTED);
     REJECTIONS.put(LearnerException.class, EtcdStatus.LEARNER);
@@ -175,10 +174,5 @@ public final class ErrorMapping {
         unwrapped(failure) instanceof LeaseNotFoundException
             ? otherwise.get()
             : CompletableFuture.failedFuture(failure));
-  }
-
-  @SuppressWarnings("deprecation") // An application's own store may throw the former superclass.
-  private static Class<? extends StoreException> responseTooLarge() {
-    return AnswerTooLargeException.class;
   }
 }

@@ -39,13 +39,4 @@ class GatewayMemoryTest {
 
     assertThat(of(chosen)).isEqualTo(new GatewayMemory(chosen, 50 * MIB));
   }
-
-  @Test
-  @SuppressWarnings("deprecation")
-  void responseLimit_formerName_isTheSameLimit() {
-    GatewayLimits limits = GatewayLimits.DEFAULT.withAnswerBytesMax(100 * MIB);
-
-    assertThat(limits).isEqualTo(GatewayLimits.DEFAULT.withResponseBytesMax(100 * MIB));
-    assertThat(limits.answerBytesMax()).isEqualTo(100 * MIB);
-  }
 }

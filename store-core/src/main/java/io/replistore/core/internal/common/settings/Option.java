@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiFunction;
-import java.util.stream.Stream;
 
 /**
  * A row of {@link Options}.
@@ -73,11 +72,6 @@ public record Option(
 
   public boolean covers(String name) {
     return name.equals(property) || name.startsWith(property + ".");
-  }
-
-  /** The property, and its former name if it has one. */
-  Stream<String> names() {
-    return Stream.concat(Stream.of(property), FormerProperties.of(property).stream());
   }
 
   /** Returns the setter's result, because a builder may be immutable. */

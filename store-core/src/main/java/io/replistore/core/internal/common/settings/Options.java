@@ -124,7 +124,7 @@ public final class Options {
   public static String[] ofBuilder(StoreKind mode) {
     return of(mode)
         .filter(option -> !option.setter().isEmpty())
-        .flatMap(Option::names)
+        .map(Option::property)
         .toArray(String[]::new);
   }
 
@@ -133,15 +133,14 @@ public final class Options {
   }
 
   public static boolean applies(String property, StoreKind mode) {
-    return of(mode)
-        .anyMatch(option -> option.covers(property) || option.names().anyMatch(property::equals));
+    return of(mode).anyMatch(option -> option.covers(property));
   }
 
   /** Whether {@code name}, in any spelling, is a property of that format. */
   static boolean has(String name, Format format) {
     String letters = Names.letters(name);
     return Stream.concat(
-            TABLE.stream().filter(option -> option.format() == format).flatMap(Option::names),
+            TABLE.stream().filter(option -> option.format() == format).map(Option::property),
             ServiceProperties.FORMATS.keySet().stream()
                 .filter(one -> ServiceProperties.FORMATS.get(one) == format))
         .anyMatch(property -> Names.letters(property).equals(letters));
@@ -153,6 +152,6 @@ public final class Options {
 
   /** The properties that may have caused an error about the library's option {@code name}. */
   static Stream<String> origins(String name, StoreKind mode) {
-    return of(mode).filter(option -> option.errorNames().contains(name)).flatMap(Option::names);
+    return of(mode).filter(option -> option.errorNames().contains(name)).map(Option::property);
   }
 }

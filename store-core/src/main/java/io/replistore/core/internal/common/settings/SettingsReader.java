@@ -51,7 +51,7 @@ public final class SettingsReader {
     this.mode = mode;
     Options.of(mode)
         .filter(option -> option.format() != Format.SPRING)
-        .forEach(option -> option.names().forEach(name -> known.put(name, option.format())));
+        .forEach(option -> known.put(option.property(), option.format()));
   }
 
   /** Reads the file, if there is one, and then the sources; the last non-empty value wins. */
@@ -259,7 +259,7 @@ public final class SettingsReader {
             mayBePassword(name) ? new InvalidConfigException(name, Typos.HIDDEN, e.reason()) : e);
       }
     });
-    return new Settings(mode, FormerProperties.rename(values, shown), shown, unread);
+    return new Settings(mode, values, shown, unread);
   }
 
   private static String normalize(Format format, String name, String written, String place) {

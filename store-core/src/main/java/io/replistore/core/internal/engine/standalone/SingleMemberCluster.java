@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -243,6 +244,29 @@ final class SingleMemberCluster implements ClusterState {
   }
 
   private record FixedMembership(List<Member> list) implements Membership {
+    @Override
+    public AutopilotStatus autopilotStatus() {
+      return new AutopilotStatus(
+          list,
+          OptionalInt.empty(),
+          0,
+          List.of(),
+          Optional.empty(),
+          Optional.empty(),
+          "membership is managed manually",
+          AutopilotStatus.Steps.NONE);
+    }
+
+    @Override
+    public List<Member> pauseAutopilot() {
+      return list;
+    }
+
+    @Override
+    public List<Member> resumeAutopilot() {
+      return list;
+    }
+
     private static InvalidArgumentException rejection(MemberId id) {
       return new InvalidArgumentException(
           "member", id.name(), "cannot be changed in a store that is not replicated");

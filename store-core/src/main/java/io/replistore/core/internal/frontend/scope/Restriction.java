@@ -184,7 +184,7 @@ public record Restriction(String scope, boolean isReadOnly) {
 
   private record ListedMembership(
       Supplier<List<Member>> members, Supplier<AutopilotStatus> status, Restriction restriction)
-      implements FormerMembershipNames {
+      implements Membership {
     @Override
     public List<Member> list() {
       return members.get();

@@ -2,7 +2,6 @@ package io.replistore.spring.internal.properties;
 
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.core.internal.common.settings.Format;
-import io.replistore.core.internal.common.settings.FormerProperties;
 import io.replistore.core.internal.common.settings.Options;
 import io.replistore.core.internal.common.settings.Settings;
 import io.replistore.core.internal.common.settings.Typos;
@@ -73,7 +72,6 @@ public final class PropertyReader {
     if (!isClient) {
       types.keySet().removeIf(name -> name.startsWith(ClientProperties.SECTION));
     }
-    FormerProperties.addTo(types);
     PropertyReader reader = new PropertyReader(environment);
     Function<InvalidConfigException, WrittenProperties> retry =
         failure -> read(environment, reader.ignore(failure, ignored));
@@ -90,9 +88,8 @@ public final class PropertyReader {
     if (isClient) {
       ClientProperties.rejectMemberProperties(reader.written);
     }
-    Map<String, Object> values = FormerProperties.rename(reader.normalized, reader.written);
     ReplistoreProperties properties =
-        new Binder(new MapConfigurationPropertySource(values))
+        new Binder(new MapConfigurationPropertySource(reader.normalized))
             .bindOrCreate(PREFIX, ReplistoreProperties.class);
     return new WrittenProperties(properties, reader.written, retry);
   }

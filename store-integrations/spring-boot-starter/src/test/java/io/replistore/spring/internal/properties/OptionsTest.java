@@ -25,7 +25,7 @@ class OptionsTest {
 
   @ParameterizedTest
   @EnumSource
-  void eachBuilderMethod_hasARowUnlessDeprecatedOrExempt(StoreKind mode) {
+  void eachBuilderMethod_hasARowUnlessExempt(StoreKind mode) {
     Class<?> builder =
         switch (mode) {
           case RAFT -> RaftStoreConfig.Builder.class;
@@ -35,7 +35,6 @@ class OptionsTest {
     List<String> methods =
         Stream.of(builder.getMethods())
             .filter(method -> method.getReturnType() == builder)
-            .filter(method -> !method.isAnnotationPresent(Deprecated.class))
             .map(Method::getName)
             .filter(name -> !EXEMPT.contains(name))
             .toList();

@@ -3,6 +3,7 @@ package io.replistore.raft.internal.control.view;
 import io.replistore.api.cluster.AutopilotStatus;
 import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberId;
+import io.replistore.api.cluster.Membership;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.LearnerNotReadyException;
@@ -14,7 +15,6 @@ import io.replistore.api.error.UnavailableException;
 import io.replistore.core.internal.common.threads.Rethrown;
 import io.replistore.core.internal.common.time.Deadline;
 import io.replistore.core.internal.common.util.Futures;
-import io.replistore.core.internal.frontend.scope.FormerMembershipNames;
 import io.replistore.core.internal.store.members.MemberChange;
 import io.replistore.core.internal.store.members.MemberEntry;
 import io.replistore.raft.internal.common.context.MemberClock;
@@ -34,7 +34,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The application's interface for membership changes. The requests go to the leader. */
-final class MembershipView implements FormerMembershipNames {
+final class MembershipView implements Membership {
   /** How often to try to promote a learner that is still catching up. */
   private static final long CATCH_UP_CHECK_MILLIS = 50;
 
