@@ -65,6 +65,9 @@
     <protobuf.version>4.37.1</protobuf.version>
     <!-- Inside store-raft-kernel only, relocated. -->
     <hessian.version>3.5.6</hessian.version>
+    <!-- Jackson 2 and 3, for store-jackson and its users. -->
+    <jackson.version>2.23.1</jackson.version>
+    <jackson3.version>3.3.1</jackson3.version>
     <!-- For store-simulator. -->
     <asm.version>9.11.1</asm.version>
     <!-- For store-server, and the tests of the Kubernetes example. -->
@@ -83,12 +86,11 @@
     <errorprone.tests></errorprone.tests>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <!-- Tests only. -->
-    <junit.version>5.14.5</junit.version>
+    <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.4.1</awaitility.version>
     <archunit.version>1.5.1</archunit.version>
     <guava-testlib.version>33.8.0-jre</guava-testlib.version>
-    <jackson.version>2.23.1</jackson.version>
     <jetcd.version>0.8.7</jetcd.version>
     <lincheck.version>3.7</lincheck.version>
     <!-- Pins Lincheck's transitive dependencies; AssertJ needs this Byte Buddy. -->
@@ -146,20 +148,17 @@
     <skipITs>${skipTests}</skipITs>
     <!-- The tags of tests that the default build leaves out; see CONTRIBUTING.md. -->
     <test.excluded>sockets,processes,seeds,lincheck,programs,stress</test.excluded>
-    <!-- Whether the starter's tests run a second time, with Spring Boot 4: none or test. -->
-    <test.boot4.phase>none</test.boot4.phase>
-    <test.boot4.classes>*Test</test.boot4.classes>
     <!-- Many tests provoke errors on purpose, so their output goes to target/*-reports/*-output.txt. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- The log level of tests; -Dtest.log.level=debug shows more. -->
     <test.log.level>error</test.log.level>
     <!-- The transport logs an error for each connection that a stopped member refuses. -->
     <test.transport.log.level>off</test.transport.log.level>
-    <!-- RocksDB is native code, and Lincheck loads an agent; newer JDKs warn about both without
+    <!-- RocksDB is native code, and Lincheck loads an agent; the JVM warns about both without
          these flags. Reading a PEM key encrypts it in memory, which is slow without the optimizing JIT. -->
     <test.jvm.args>--enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading -Xshare:off -Dkeystore.pkcs12.keyPbeIterationCount=1 ${test.jvm.quick} ${test.jvm.pages}</test.jvm.args>
     <!-- Most tests finish before the optimizing JIT pays off. -Dtest.jvm.quick= runs them with
-         the default JIT, as .ci/run does on its second JDK. -->
+         the default JIT. -->
     <test.jvm.quick>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm.quick>
     <!-- .ci/run requests huge pages with this, where Linux offers them. -->
     <test.jvm.pages></test.jvm.pages>
@@ -280,7 +279,7 @@
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>
-        <artifactId>archunit-junit5</artifactId>
+        <artifactId>archunit</artifactId>
         <version>${archunit.version}</version>
       </dependency>
       <dependency>
@@ -644,9 +643,14 @@
                       <exclude>log4j</exclude>
                       <exclude>org.apache.logging.log4j</exclude>
                       <exclude>ch.qos.logback</exclude>
-                      <!-- Tests are JUnit 5. -->
+                      <!-- Tests use JUnit Jupiter. -->
                       <exclude>junit:junit</exclude>
                     </excludes>
+                    <!-- Spring logs through it. Neither scope reaches an application. -->
+                    <includes>
+                      <include>commons-logging:commons-logging:*:jar:provided</include>
+                      <include>commons-logging:commons-logging:*:jar:test</include>
+                    </includes>
                   </bannedDependencies>
                 </rules>
               </configuration>
@@ -794,7 +798,6 @@
       </activation>
       <properties>
         <test.excluded>none</test.excluded>
-        <test.boot4.phase>test</test.boot4.phase>
         <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
       </properties>
     </profile>
@@ -817,7 +820,6 @@
       <id>outside</id>
       <properties>
         <test.excluded>stress</test.excluded>
-        <test.boot4.phase>test</test.boot4.phase>
         <!-- After the compiler, whose errors are clearer, and before the tests. -->
         <format.phase>process-classes</format.phase>
         <!-- One line, as it is a single argument of javac. @InlineMe would add a dependency to the API. -->

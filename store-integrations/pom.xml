@@ -31,18 +31,13 @@
     <!-- For each module's jar. -->
     <module.name>io.replistore.integrations</module.name>
 
-    <!-- The oldest supported versions; the starter's tests use the newest. -->
-    <micrometer.version>1.15.12</micrometer.version>
-    <jackson3.version>3.1.8</jackson3.version>
-    <shedlock.version>7.10.1</shedlock.version>
+    <micrometer.version>1.18.1</micrometer.version>
+    <reactor.version>3.9.1</reactor.version>
+    <shedlock.version>7.12.0</shedlock.version>
     <shedlock-tests.version>6.6.1</shedlock-tests.version>
-    <spring-integration.version>6.5.10</spring-integration.version>
-    <spring-integration7.version>7.2.1</spring-integration7.version>
-    <spring-boot3.version>3.5.16</spring-boot3.version>
-    <reactor.version>3.7.19</reactor.version>
-    <spring3.version>6.2.19</spring3.version>
-    <spring-boot.version>4.2.1</spring-boot.version>
     <spring.version>7.1.1</spring.version>
+    <spring-boot.version>4.2.1</spring-boot.version>
+    <spring-integration.version>7.2.1</spring-integration.version>
   </properties>
 
   <dependencies>

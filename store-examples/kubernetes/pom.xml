@@ -15,8 +15,7 @@
   <description>An application with a member of the store in each of its pods; not published.</description>
 
   <properties>
-    <!-- Has the schema of Kubernetes 1.33. -->
-    <kubernetes-client.version>24.0.0</kubernetes-client.version>
+    <kubernetes-client.version>27.0.1</kubernetes-client.version>
     <gson.version>2.15.0</gson.version>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>

@@ -1,8 +1,4 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!--
-  One jar for Spring Boot 3.5 and 4. It is compiled against 3.5, plus the Boot 4 modules that contain relocated classes.
-  In CI, the tests run on both versions.
--->
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
   <parent>
@@ -61,13 +57,13 @@
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-autoconfigure</artifactId>
-      <version>${spring-boot3.version}</version>
+      <version>${spring-boot.version}</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-actuator-autoconfigure</artifactId>
-      <version>${spring-boot3.version}</version>
+      <version>${spring-boot.version}</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
@@ -75,17 +71,11 @@
       <artifactId>spring-boot-health</artifactId>
       <version>${spring-boot.version}</version>
       <scope>provided</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>jakarta.validation</groupId>
       <artifactId>jakarta.validation-api</artifactId>
-      <version>3.0.2</version>
+      <version>3.1.1</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
@@ -109,19 +99,19 @@
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-test</artifactId>
-      <version>${spring-boot3.version}</version>
+      <version>${spring-boot.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.springframework</groupId>
       <artifactId>spring-test</artifactId>
-      <version>${spring3.version}</version>
+      <version>${spring.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.springframework</groupId>
       <artifactId>spring-web</artifactId>
-      <version>${spring3.version}</version>
+      <version>${spring.version}</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
@@ -133,19 +123,19 @@
     <dependency>
       <groupId>jakarta.annotation</groupId>
       <artifactId>jakarta.annotation-api</artifactId>
-      <version>2.1.1</version>
+      <version>3.0.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.hibernate.validator</groupId>
       <artifactId>hibernate-validator</artifactId>
-      <version>8.0.3.Final</version>
+      <version>9.2.0.Final</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.springframework.cloud</groupId>
       <artifactId>spring-cloud-context</artifactId>
-      <version>4.3.0</version>
+      <version>5.1.1</version>
       <scope>test</scope>
       <exclusions>
         <exclusion>
@@ -157,19 +147,7 @@
     <dependency>
       <groupId>com.github.ulisesbocchio</groupId>
       <artifactId>jasypt-spring-boot</artifactId>
-      <version>3.0.5</version>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>org.jasypt</groupId>
-      <artifactId>jasypt</artifactId>
-      <version>1.9.3</version>
+      <version>7.3.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -209,75 +187,12 @@
                 <path>
                   <groupId>org.springframework.boot</groupId>
                   <artifactId>spring-boot-configuration-processor</artifactId>
-                  <version>${spring-boot3.version}</version>
+                  <version>${spring-boot.version}</version>
                 </path>
               </annotationProcessorPaths>
               <annotationProcessors>
                 <annotationProcessor>org.springframework.boot.configurationprocessor.ConfigurationMetadataAnnotationProcessor</annotationProcessor>
               </annotationProcessors>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <executions>
-          <!-- The same tests and the same classes, with Spring Boot 4. -->
-          <execution>
-            <id>spring-boot-4</id>
-            <phase>${test.boot4.phase}</phase>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <configuration>
-              <reportNameSuffix>spring-boot-4</reportNameSuffix>
-              <includes>
-                <include>${test.boot4.classes}</include>
-              </includes>
-              <classpathDependencyExcludes>
-                <classpathDependencyExclude>org.springframework:*</classpathDependencyExclude>
-                <classpathDependencyExclude>org.springframework.boot:*</classpathDependencyExclude>
-                <classpathDependencyExclude>org.springframework.cloud:*</classpathDependencyExclude>
-              </classpathDependencyExcludes>
-              <additionalClasspathDependencies>
-                <additionalClasspathDependency>
-                  <groupId>org.springframework.boot</groupId>
-                  <artifactId>spring-boot-actuator-autoconfigure</artifactId>
-                  <version>${spring-boot.version}</version>
-                </additionalClasspathDependency>
-                <additionalClasspathDependency>
-                  <groupId>org.springframework.boot</groupId>
-                  <artifactId>spring-boot-health</artifactId>
-                  <version>${spring-boot.version}</version>
-                </additionalClasspathDependency>
-                <additionalClasspathDependency>
-                  <groupId>org.springframework.boot</groupId>
-                  <artifactId>spring-boot-test</artifactId>
-                  <version>${spring-boot.version}</version>
-                </additionalClasspathDependency>
-                <additionalClasspathDependency>
-                  <groupId>org.springframework</groupId>
-                  <artifactId>spring-test</artifactId>
-                  <version>${spring.version}</version>
-                </additionalClasspathDependency>
-                <additionalClasspathDependency>
-                  <groupId>org.springframework</groupId>
-                  <artifactId>spring-web</artifactId>
-                  <version>${spring.version}</version>
-                </additionalClasspathDependency>
-                <additionalClasspathDependency>
-                  <groupId>org.springframework.cloud</groupId>
-                  <artifactId>spring-cloud-context</artifactId>
-                  <version>5.1.1</version>
-                  <exclusions>
-                    <exclusion>
-                      <groupId>*</groupId>
-                      <artifactId>*</artifactId>
-                    </exclusion>
-                  </exclusions>
-                </additionalClasspathDependency>
-              </additionalClasspathDependencies>
             </configuration>
           </execution>
         </executions>

@@ -43,37 +43,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <executions>
-          <!-- The same tests and the same classes, with the Spring Integration of Spring Boot 4. -->
-          <execution>
-            <id>spring-boot-4</id>
-            <phase>${test.boot4.phase}</phase>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <configuration>
-              <reportNameSuffix>spring-boot-4</reportNameSuffix>
-              <classpathDependencyExcludes>
-                <classpathDependencyExclude>org.springframework:*</classpathDependencyExclude>
-                <classpathDependencyExclude>org.springframework.integration:*</classpathDependencyExclude>
-              </classpathDependencyExcludes>
-              <additionalClasspathDependencies>
-                <additionalClasspathDependency>
-                  <groupId>org.springframework.integration</groupId>
-                  <artifactId>spring-integration-core</artifactId>
-                  <version>${spring-integration7.version}</version>
-                </additionalClasspathDependency>
-              </additionalClasspathDependencies>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 </project>

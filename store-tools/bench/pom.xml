@@ -21,8 +21,10 @@
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <curator.version>5.9.0</curator.version>
     <zookeeper.version>3.10.0</zookeeper.version>
-    <!-- Pins transitive dependencies that come in several versions. gRPC must match jetcd. -->
-    <grpc.version>1.82.0</grpc.version>
+    <!-- Pins transitive dependencies that come in several versions. -->
+    <grpc.version>1.86.0</grpc.version>
+    <!-- The version of gRPC's and jetcd's generated code. -->
+    <jetcd-protobuf.version>3.25.9</jetcd-protobuf.version>
     <netty.version>4.2.22.Final</netty.version>
     <guava.version>33.8.0-jre</guava.version>
     <maven.deploy.skip>true</maven.deploy.skip>
@@ -35,18 +37,10 @@
     <dependencies>
       <dependency>
         <groupId>io.grpc</groupId>
-        <artifactId>grpc-netty</artifactId>
+        <artifactId>grpc-bom</artifactId>
         <version>${grpc.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.grpc</groupId>
-        <artifactId>grpc-protobuf</artifactId>
-        <version>${grpc.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.grpc</groupId>
-        <artifactId>grpc-stub</artifactId>
-        <version>${grpc.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
       </dependency>
       <dependency>
         <groupId>io.netty</groupId>
@@ -61,6 +55,11 @@
         <version>${jackson.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>com.google.protobuf</groupId>
+        <artifactId>protobuf-java</artifactId>
+        <version>${jetcd-protobuf.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.guava</groupId>

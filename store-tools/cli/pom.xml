@@ -20,7 +20,6 @@
     <main.class>io.replistore.cli.Replistore</main.class>
     <program>${project.build.directory}/replistore</program>
     <bundle.phase>prepare-package</bundle.phase>
-    <jackson3.version>3.3.1</jackson3.version>
   </properties>
 
   <dependencies>

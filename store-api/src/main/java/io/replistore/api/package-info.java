@@ -28,7 +28,7 @@
  *   <li><b>Replicated configuration.</b> {@code store.coordination().config(prefix, reader)} keeps
  *       a typed, validated configuration up to date; see {@link
  *       io.replistore.api.config.ConfigView}.
- *   <li><b>Unit tests.</b> Pass an in-memory store to the code under test. With JUnit 5, the
+ *   <li><b>Unit tests.</b> Pass an in-memory store to the code under test. With JUnit, the
  *       annotation {@code ReplistoreTest} in store-junit5 opens and closes the store.
  * </ul>
  *

@@ -47,7 +47,7 @@ final class GatewayOfTest implements TestObject {
 
   @Override
   public void close() {
-    if (!isClosed.getAndSet(true)) { // newer versions of JUnit close it a second time
+    if (!isClosed.getAndSet(true)) { // JUnit closes it a second time
       gateway.close();
     }
   }

@@ -119,7 +119,7 @@ public final class ReplistoreExtension
       ExtensionContext context, Class<T> type, Function<String, T> factory) {
     return context
         .getStore(NAMESPACE)
-        .getOrComputeIfAbsent(type, key -> factory.apply(context.getUniqueId()), type);
+        .computeIfAbsent(type, _ -> factory.apply(context.getUniqueId()), type);
   }
 
   @Override

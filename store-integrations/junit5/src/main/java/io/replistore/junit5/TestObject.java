@@ -1,8 +1,8 @@
 package io.replistore.junit5;
 
 /**
- * A resource that is injected into one test, or shared by all tests of a class. Newer versions of
- * JUnit also close it automatically if a test ends before its extensions are called.
+ * A resource that is injected into one test, or shared by all tests of a class. JUnit also closes
+ * it automatically if a test ends before its extensions are called.
  */
 interface TestObject extends AutoCloseable {
   /** The id of the test, or of the class, that has to close this. */

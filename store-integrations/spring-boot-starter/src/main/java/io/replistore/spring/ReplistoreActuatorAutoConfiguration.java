@@ -33,6 +33,8 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
@@ -41,10 +43,8 @@ import org.springframework.core.env.Environment;
 /** Configures metrics, tracing, health and the endpoint, each if its dependencies are present. */
 @AutoConfiguration(
     after = ReplistoreAutoConfiguration.class,
-    afterName = {
-      "org.springframework.boot.micrometer.observation.autoconfigure.ObservationAutoConfiguration",
-      "org.springframework.boot.actuate.autoconfigure.observation.ObservationAutoConfiguration"
-    })
+    afterName =
+        "org.springframework.boot.micrometer.observation.autoconfigure.ObservationAutoConfiguration")
 @ConditionalOnBean({ReplicatedStore.class, StoreFactory.class})
 public class ReplistoreActuatorAutoConfiguration {
   /** Called by Spring Boot. */
@@ -96,14 +96,14 @@ public class ReplistoreActuatorAutoConfiguration {
   static class EndpointConfiguration {
     @Bean
     @ConditionalOnMissingBean
-    @ConditionalOnAvailableEndpoint(endpoint = ReplistoreEndpoint.class)
+    @ConditionalOnAvailableEndpoint(ReplistoreEndpoint.class)
     ReplistoreEndpoint replistoreEndpoint(ReplicatedStore store, Jobs jobs) {
       return new ReplistoreEndpoint(store.cluster(), new ApplicationState(store, jobs)::describe);
     }
 
     @Bean
     @Conditional(PropertyConditions.MembershipAccess.class)
-    @ConditionalOnAvailableEndpoint(endpoint = ReplistoreEndpoint.class)
+    @ConditionalOnAvailableEndpoint(ReplistoreEndpoint.class)
     MembershipOperations replistoreMembershipOperations(
         ReplistoreEndpoint endpoint,
         ReplicatedStore store,
@@ -116,7 +116,7 @@ public class ReplistoreActuatorAutoConfiguration {
     /** Must be declared after the membership operations, which include these. */
     @Bean
     @Conditional(WebOperations.NoOtherExtension.class)
-    @ConditionalOnAvailableEndpoint(endpoint = ReplistoreEndpoint.class)
+    @ConditionalOnAvailableEndpoint(ReplistoreEndpoint.class)
     WebOperations replistoreWebOperations(
         ReplistoreEndpoint endpoint,
         ReplicatedStore store,
@@ -132,7 +132,7 @@ public class ReplistoreActuatorAutoConfiguration {
   static class ClientEndpointConfiguration {
     @Bean
     @ConditionalOnMissingBean(ReplistoreEndpoint.class)
-    @ConditionalOnAvailableEndpoint(endpoint = ClientEndpoint.class)
+    @ConditionalOnAvailableEndpoint(ClientEndpoint.class)
     ClientEndpoint replistoreClientEndpoint(ReplicatedStore store, Jobs jobs) {
       return new ClientEndpoint(
           new ReplistoreEndpoint(store.cluster(), new ApplicationState(store, jobs)::describe));
@@ -178,71 +178,32 @@ public class ReplistoreActuatorAutoConfiguration {
     }
   }
 
-  /** For Spring Boot 4. */
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnClass(name = "org.springframework.boot.health.contributor.HealthIndicator")
   @Conditional(PropertyConditions.Health.class)
   static class HealthConfiguration {
     @Bean
     @ConditionalOnMissingBean(name = "replistoreLivenessHealthIndicator")
-    org.springframework.boot.health.contributor.HealthIndicator replistoreLivenessHealthIndicator(
-        ReplicatedStore store) {
+    HealthIndicator replistoreLivenessHealthIndicator(ReplicatedStore store) {
       return () -> health(StoreHealth.liveness(store));
     }
 
     @Bean
     @ConditionalOnMissingBean(name = "replistoreReadinessHealthIndicator")
-    org.springframework.boot.health.contributor.HealthIndicator replistoreReadinessHealthIndicator(
-        ReplicatedStore store) {
+    HealthIndicator replistoreReadinessHealthIndicator(ReplicatedStore store) {
       return () -> health(StoreHealth.readiness(store));
     }
 
     @Bean
     @ConditionalOnMissingBean(name = "replistoreHealthIndicator")
-    org.springframework.boot.health.contributor.HealthIndicator replistoreHealthIndicator(
+    HealthIndicator replistoreHealthIndicator(
         ReplicatedStore store, Jobs jobs, ObjectProvider<StorePropertySource> source) {
       return () ->
           health(StoreHealth.overall(store).with(jobs).withProperties(source.getIfUnique()));
     }
 
-    private static org.springframework.boot.health.contributor.Health health(StoreHealth health) {
-      return org.springframework.boot.health.contributor.Health.status(health.status())
-          .withDetails(health.details())
-          .build();
-    }
-  }
-
-  /** For Spring Boot 3.5. */
-  @Configuration(proxyBeanMethods = false)
-  @ConditionalOnClass(name = "org.springframework.boot.actuate.health.HealthIndicator")
-  @Conditional(PropertyConditions.Health.class)
-  static class HealthConfiguration3 {
-    @Bean
-    @ConditionalOnMissingBean(name = "replistoreLivenessHealthIndicator")
-    org.springframework.boot.actuate.health.HealthIndicator replistoreLivenessHealthIndicator(
-        ReplicatedStore store) {
-      return () -> health(StoreHealth.liveness(store));
-    }
-
-    @Bean
-    @ConditionalOnMissingBean(name = "replistoreReadinessHealthIndicator")
-    org.springframework.boot.actuate.health.HealthIndicator replistoreReadinessHealthIndicator(
-        ReplicatedStore store) {
-      return () -> health(StoreHealth.readiness(store));
-    }
-
-    @Bean
-    @ConditionalOnMissingBean(name = "replistoreHealthIndicator")
-    org.springframework.boot.actuate.health.HealthIndicator replistoreHealthIndicator(
-        ReplicatedStore store, Jobs jobs, ObjectProvider<StorePropertySource> source) {
-      return () ->
-          health(StoreHealth.overall(store).with(jobs).withProperties(source.getIfUnique()));
-    }
-
-    private static org.springframework.boot.actuate.health.Health health(StoreHealth health) {
-      return org.springframework.boot.actuate.health.Health.status(health.status())
-          .withDetails(health.details())
-          .build();
+    private static Health health(StoreHealth health) {
+      return Health.status(health.status()).withDetails(health.details()).build();
     }
   }
 }

@@ -14,13 +14,12 @@ import org.springframework.context.annotation.Configuration;
 
 /**
  * Configures the application's Jackson mapper to serialize the store's results and to encode stored
- * values. Spring Boot 4 uses Jackson 3, and 3.5 uses Jackson 2.
+ * values. Jackson 3 takes precedence over Jackson 2.
  */
 @AutoConfiguration(
     afterName = {
       "org.springframework.boot.jackson.autoconfigure.JacksonAutoConfiguration",
-      "org.springframework.boot.jackson2.autoconfigure.Jackson2AutoConfiguration",
-      "org.springframework.boot.autoconfigure.jackson.JacksonAutoConfiguration"
+      "org.springframework.boot.jackson2.autoconfigure.Jackson2AutoConfiguration"
     })
 public class ReplistoreJacksonAutoConfiguration {
   /** Called by Spring Boot. */

@@ -39,9 +39,9 @@ import org.springframework.boot.actuate.endpoint.SanitizingFunction;
 import org.springframework.boot.actuate.endpoint.Show;
 import org.springframework.boot.actuate.env.EnvironmentEndpoint;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
-import org.springframework.test.util.ReflectionTestUtils;
 
 @NeedsSockets
 class ClientModeTest {
@@ -76,13 +76,12 @@ class ClientModeTest {
     return store;
   }
 
-  /** By reflection, because the indicators' types differ between the versions of Spring Boot. */
   private static String status(ApplicationContext context, String indicator) {
-    Object health =
-        ReflectionTestUtils.invokeMethod(
-            context.getBean("replistore" + indicator + "HealthIndicator"), "health");
-    Object status = ReflectionTestUtils.invokeMethod(health, "getStatus");
-    return status.toString();
+    return context
+        .getBean("replistore" + indicator + "HealthIndicator", HealthIndicator.class)
+        .health()
+        .getStatus()
+        .getCode();
   }
 
   @Test

@@ -26,13 +26,8 @@ class ClientPropertiesTest {
 
   @BeforeEach
   void setClientMode() {
-    set("replistore.mode", "client");
-    set("replistore.client.endpoints", "127.0.0.1:1");
-  }
-
-  /** Spring 7 lacks the overload for strings. */
-  private void set(String name, Object value) {
-    environment.setProperty(name, value);
+    environment.setProperty("replistore.mode", "client");
+    environment.setProperty("replistore.client.endpoints", "127.0.0.1:1");
   }
 
   private void open(ClassLoader loader) {
@@ -73,7 +68,7 @@ class ClientPropertiesTest {
           memory-bytes            | 2MB              | must be at least
           """)
   void invalidProperty_isNamed(String property, String value, String reason) {
-    set("replistore." + property, value);
+    environment.setProperty("replistore." + property, value);
     assertRejected()
         .hasMessageContainingAll("replistore." + property, reason)
         .hasMessageNotContaining("secret");
@@ -81,24 +76,24 @@ class ClientPropertiesTest {
 
   @Test
   void tlsFileMissing_namesThePropertyAndTheFile() {
-    set("replistore.client.tls.trusted-ca", "/missing/ca.pem");
+    environment.setProperty("replistore.client.tls.trusted-ca", "/missing/ca.pem");
     assertRejected().hasMessageContainingAll("replistore.client.tls.*", "ca.pem");
   }
 
   @Test
   void memberProperty_emptied_isAccepted() {
-    set("replistore.peers", "");
+    environment.setProperty("replistore.peers", "");
     assertThat(PropertyReader.read(environment).bound().peers()).isEmpty();
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"raft", "memory"})
   void clientProperty_inAnotherMode_failsUnlessEmpty(String mode) {
-    set("replistore.mode", mode);
+    environment.setProperty("replistore.mode", mode);
     assertRejected()
         .hasMessageContaining("replistore.client.endpoints needs replistore.mode=client");
 
-    set("replistore.client.endpoints", "");
+    environment.setProperty("replistore.client.endpoints", "");
     assertThat(PropertyReader.read(environment).bound().client().endpoints()).isEmpty();
   }
 
@@ -127,7 +122,7 @@ class ClientPropertiesTest {
 
   @Test
   void password_isNeitherTrimmedNorPrinted() {
-    set("replistore.client.password", " secret ");
+    environment.setProperty("replistore.client.password", " secret ");
     WrittenProperties written = PropertyReader.read(environment);
 
     assertThat(written.bound().client().password()).isEqualTo(" secret ");
@@ -136,8 +131,8 @@ class ClientPropertiesTest {
 
   @Test
   void password_unresolved_fails() {
-    set("replistore.client.user", "shop");
-    set("replistore.client.password", "${STORE_PASSWORD}");
+    environment.setProperty("replistore.client.user", "shop");
+    environment.setProperty("replistore.client.password", "${STORE_PASSWORD}");
     assertRejected()
         .hasMessageContaining("replistore.client.password is an unresolved placeholder");
   }
@@ -145,8 +140,8 @@ class ClientPropertiesTest {
   @ParameterizedTest
   @ValueSource(strings = {"client", "raft"})
   void passwordInAnEndpoint_isNotPrinted(String mode) {
-    set("replistore.mode", mode);
-    set("replistore.client.endpoints", "https://shop:secret@127.0.0.1:1");
+    environment.setProperty("replistore.mode", mode);
+    environment.setProperty("replistore.client.endpoints", "https://shop:secret@127.0.0.1:1");
     assertRejected()
         .hasMessageContaining("replistore.client.endpoints")
         .hasMessageNotContaining("secret");

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.ulisesbocchio.jasyptspringboot.annotation.EnableEncryptableProperties;
+import com.ulisesbocchio.jasyptspringboot.crypto.StringEncryptor;
 import io.replistore.api.coordination.Coordination;
 import io.replistore.api.coordination.QueueWorker;
 import io.replistore.api.coordination.SharedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.jasypt.encryption.StringEncryptor;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;

@@ -33,13 +33,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.support.DefaultLifecycleProcessor;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
-import org.springframework.test.util.ReflectionTestUtils;
 
 /** Runs of {@link OnPartitions} methods, in application contexts that share one store. */
 class OnPartitionsTest {
@@ -336,15 +337,15 @@ class OnPartitionsTest {
             empty()
                 .withBean(OtherCount.class)
                 .run(second -> {
-                  assertThat(health(first, "getStatus")).hasToString("UP");
+                  assertThat(health(first).getStatus()).hasToString("UP");
                   assertThat(endpoint(first))
                       .containsEntry("numbers", List.of(0, 1, 2, 3))
                       .containsEntry("owners", Map.of(owners().get(0), 4));
                   assertThat(gauges(first)).containsExactly(4, 0, 0);
 
                   second.getBean(OtherCount.class).run(null); // does not wait
-                  assertThat(health(second, "getStatus")).hasToString("DEGRADED");
-                  assertThat(health(second, "getDetails"))
+                  assertThat(health(second).getStatus()).hasToString("DEGRADED");
+                  assertThat(health(second).getDetails())
                       .asString()
                       .contains("has 4 partitions, not 2");
                   assertThat(endpoint(second).get("rejection"))
@@ -354,16 +355,13 @@ class OnPartitionsTest {
 
                   first.close();
 
-                  assertThat(health(second, "getStatus")).hasToString("UP");
+                  assertThat(health(second).getStatus()).hasToString("UP");
                   assertThat(gauges(second)).containsExactly(2, 0, 0);
                 }));
   }
 
-  /** By reflection, because the types differ between Spring Boot 3 and 4. */
-  private static Object health(ApplicationContext context, String getter) {
-    Object health =
-        ReflectionTestUtils.invokeMethod(context.getBean("replistoreHealthIndicator"), "health");
-    return ReflectionTestUtils.invokeMethod(health, getter);
+  private static Health health(ApplicationContext context) {
+    return context.getBean("replistoreHealthIndicator", HealthIndicator.class).health();
   }
 
   @SuppressWarnings("unchecked")

@@ -11,11 +11,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.scheduling.annotation.EnableScheduling;
-import org.springframework.test.util.ReflectionTestUtils;
 
 /** The starter on the store of a {@link TestStore} bean. */
 class TestStoreBeanTest {
@@ -56,10 +56,11 @@ class TestStoreBeanTest {
   }
 
   private static String health(ApplicationContext context) {
-    Object health =
-        ReflectionTestUtils.invokeMethod(context.getBean("replistoreHealthIndicator"), "health");
-    Object status = ReflectionTestUtils.invokeMethod(health, "getStatus");
-    return status.toString();
+    return context
+        .getBean("replistoreHealthIndicator", HealthIndicator.class)
+        .health()
+        .getStatus()
+        .getCode();
   }
 
   @Test

@@ -38,7 +38,7 @@ final class SpringState {
     }
   }
 
-  /** The cache's own method closes the contexts in Spring 7, which waits for their dead threads. */
+  /** The cache's own method closes the contexts, which waits for their dead threads. */
   private static void clear(Object cache) throws IllegalAccessException {
     for (Field field : cache.getClass().getDeclaredFields()) {
       field.setAccessible(true);

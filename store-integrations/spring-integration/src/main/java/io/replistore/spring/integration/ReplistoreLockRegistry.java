@@ -3,15 +3,11 @@ package io.replistore.spring.integration;
 import io.replistore.api.coordination.FencedLock;
 import io.replistore.api.coordination.SessionRecipes;
 import io.replistore.api.internal.LeadershipLock;
-import java.time.Duration;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.Lock;
 import org.springframework.integration.support.leader.LockRegistryLeaderInitiator;
 import org.springframework.integration.support.locks.LockRegistry;
-import org.springframework.integration.util.CheckedCallable;
-import org.springframework.integration.util.CheckedRunnable;
 
 /**
  * Locks for Spring Integration, which all instances of the application share. As with its other
@@ -32,11 +28,8 @@ import org.springframework.integration.util.CheckedRunnable;
  *   return new ReplistoreLockRegistry(store.coordination());
  * }
  * }</pre>
- *
- * <p>For Spring Integration 6.5 and 7. On 7, refer to it by this class or as {@code
- * LockRegistry<?>}.
  */
-public final class ReplistoreLockRegistry implements LockRegistry {
+public final class ReplistoreLockRegistry implements LockRegistry<Lock> {
   /** Enough for proxies and wrappers around the registry. */
   private static final int CALLERS_MAX = 32;
 
@@ -81,35 +74,5 @@ public final class ReplistoreLockRegistry implements LockRegistry {
                 .anyMatch(frame ->
                     frame.getClassName().startsWith(LockRegistryLeaderInitiator.class.getName())
                         && frame.getMethodName().equals("<init>")));
-  }
-
-  // LockRegistry has a type parameter only since Spring Integration 7. With a type argument,
-  // reflection on this class would fail on 6.5. Without one, the compiler erases the inherited
-  // methods on 7, so they are declared again.
-
-  @Override
-  public <E extends Throwable> void executeLocked(Object key, CheckedRunnable<E> task)
-      throws E, InterruptedException {
-    LockRegistry.super.executeLocked(key, task);
-  }
-
-  @Override
-  public <T, E extends Throwable> T executeLocked(Object key, CheckedCallable<T, E> task)
-      throws E, InterruptedException {
-    return LockRegistry.super.executeLocked(key, task);
-  }
-
-  @Override
-  public <E extends Throwable> void executeLocked(
-      Object key, Duration timeout, CheckedRunnable<E> task)
-      throws E, InterruptedException, TimeoutException {
-    LockRegistry.super.executeLocked(key, timeout, task);
-  }
-
-  @Override
-  public <T, E extends Throwable> T executeLocked(
-      Object key, Duration timeout, CheckedCallable<T, E> task)
-      throws E, InterruptedException, TimeoutException {
-    return LockRegistry.super.executeLocked(key, timeout, task);
   }
 }

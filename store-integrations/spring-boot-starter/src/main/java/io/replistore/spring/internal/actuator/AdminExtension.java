@@ -10,6 +10,7 @@ import io.replistore.api.internal.MessageText;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
@@ -18,12 +19,11 @@ import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
-import org.springframework.lang.Nullable;
 
 /**
  * Serves the admin API over HTTP. A failure is returned as {@code {"error": reason}}. Spring Boot
  * omits the reason from its own error responses, so all parameters are nullable text, and are
- * checked here. Spring Boot 3.5 only recognizes Spring's {@link Nullable}.
+ * checked here.
  */
 public abstract class AdminExtension {
   private static final Logger log = LoggerFactory.getLogger(Admin.class);

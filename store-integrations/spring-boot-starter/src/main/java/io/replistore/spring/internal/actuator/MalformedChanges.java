@@ -10,10 +10,9 @@ import org.springframework.web.context.request.WebRequest;
 
 /**
  * Rejects malformed JSON in a configuration change, because Spring MVC would log the parser's
- * message, which can quote a secret. The packages have the actuator's handlers in Spring Boot 3 and
- * 4.
+ * message, which can quote a secret. The package has the actuator's handlers.
  */
-@ControllerAdvice({"org.springframework.boot.actuate", "org.springframework.boot.webmvc.actuate"})
+@ControllerAdvice("org.springframework.boot.webmvc.actuate")
 public class MalformedChanges {
   @ExceptionHandler
   public ResponseEntity<Map<String, String>> reject(

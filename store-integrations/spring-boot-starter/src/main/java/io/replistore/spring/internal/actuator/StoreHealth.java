@@ -17,8 +17,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The health of this member, for both versions of Spring Boot. It contacts no other member, so it
- * never blocks.
+ * The health of this member. It contacts no other member, so it never blocks.
  *
  * @param status the Spring Boot status code
  * @param details the human-readable details

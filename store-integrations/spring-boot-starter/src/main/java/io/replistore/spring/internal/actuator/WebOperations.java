@@ -4,6 +4,7 @@ import io.replistore.spring.ReplistoreEndpoint;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
@@ -12,7 +13,6 @@ import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExten
 import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.core.type.AnnotatedTypeMetadata;
-import org.springframework.lang.Nullable;
 
 /** The routes of a member, which can also transfer the Raft leadership. */
 @EndpointWebExtension(endpoint = ReplistoreEndpoint.class)

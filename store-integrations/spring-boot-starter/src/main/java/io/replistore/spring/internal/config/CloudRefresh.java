@@ -15,7 +15,7 @@ import org.springframework.util.ReflectionUtils;
 
 /**
  * Refreshes beans if the application has Spring Cloud Context. It is called by reflection, because
- * each version of Spring Boot needs a different one.
+ * it is optional.
  */
 record CloudRefresh(ConfigurableApplicationContext context) {
   private static final Logger log = LoggerFactory.getLogger(CloudRefresh.class);

@@ -27,7 +27,9 @@ final class Decryption {
     converter =
         bean(context, "com.ulisesbocchio.jasyptspringboot.EncryptablePropertySourceConverter");
     if (converter != null) {
-      // Otherwise a thread of the store would create it, while the start waits for that thread.
+      // Otherwise a thread of the store would create the encryptor, while the start waits for that
+      // thread. Jasypt accepts a bean of either type.
+      Object _ = bean(context, "com.ulisesbocchio.jasyptspringboot.crypto.StringEncryptor");
       Object _ = bean(context, "org.jasypt.encryption.StringEncryptor");
     }
   }

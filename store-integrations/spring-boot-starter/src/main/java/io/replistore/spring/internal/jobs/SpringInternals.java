@@ -20,7 +20,7 @@ import org.springframework.scheduling.support.ScheduledMethodRunnable;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
-/** All that the jobs assume about Spring beyond its API. CI tests it on each supported version. */
+/** All that the jobs assume about Spring beyond its API. */
 final class SpringInternals {
   /** Spring adds one wrapper, and a tracing agent may add more. */
   private static final int WRAPPERS_MAX = 4;
@@ -52,9 +52,7 @@ final class SpringInternals {
     return methodOf(new Task(call).getRunnable()) != null;
   }
 
-  /**
-   * Whether it declares the processor of {@code @EnableScheduling}, whose name differs in Spring 7.
-   */
+  /** Whether it declares the processor of {@code @EnableScheduling}. */
   static boolean isDefaultProcessor(BeanDefinition definition) {
     return SchedulingConfiguration.class.getName().equals(definition.getFactoryBeanName())
         && "scheduledAnnotationProcessor".equals(definition.getFactoryMethodName());
