@@ -146,7 +146,9 @@ class OnPartitionsTest {
   void schedule_firstRun_coversEveryPartitionAndIsObserved() {
     MeterRegistry meters = new SimpleMeterRegistry();
     ObservationRegistry observations = ObservationRegistry.create();
-    observations.observationConfig().observationHandler(new DefaultMeterObservationHandler(meters));
+    observations
+        .observationConfig()
+        .observationHandler(DefaultMeterObservationHandler.builder(meters).build());
     try (ReplicatedStore concurrent = InMemoryStore.create()) {
       ReplistoreAutoConfigurationTest.RUNNER
           .withBean(ReplicatedStore.class, () -> concurrent)
