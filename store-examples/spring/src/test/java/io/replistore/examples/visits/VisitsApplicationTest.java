@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URI;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
@@ -22,7 +23,9 @@ class VisitsApplicationTest {
             "--spring.main.banner-mode=off",
             "--logging.level.root=warn")) {
       URL page =
-          new URL("http://127.0.0.1:" + context.getEnvironment().getProperty("local.server.port"));
+          URI.create(
+                  "http://127.0.0.1:" + context.getEnvironment().getProperty("local.server.port"))
+              .toURL();
 
       assertThat(read(page)).isEqualTo("You are visitor 1");
       assertThat(read(page)).isEqualTo("You are visitor 2");
