@@ -31,11 +31,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.openqa.selenium.By;
-import org.openqa.selenium.NoSuchElementException;
-import org.openqa.selenium.StaleElementReferenceException;
-import org.openqa.selenium.WebElement;
-import org.openqa.selenium.logging.LogType;
 
 /** The console's pages for recipes. Pictures of them are left in {@code target/console}. */
 @Execution(ExecutionMode.SAME_THREAD) // There is one browser.
@@ -74,31 +69,18 @@ class ApplicationBrowserTest {
   }
 
   private void go(String path, String expected) {
-    browser.driver().get(served.url("/console/") + "#/" + path);
-    awaitText("main", expected);
+    browser.go(served.url("/console/") + "#/" + path);
+    browser.awaitText("main", expected);
   }
 
-  private static void awaitText(String selector, String text) {
-    await()
-        .atMost(Duration.ofMinutes(1))
-        .until(() -> browser.text(selector), shown -> shown.contains(text));
-  }
-
-  /** Retries, because the page may be loading, or replace the control. */
   private static void click(String within, String text) {
-    By control =
-        By.xpath("//%s//*[self::a or self::button][contains(., '%s')]".formatted(within, text));
-    await()
-        .atMost(Duration.ofMinutes(1))
-        .ignoreExceptionsMatching(
-            e -> e instanceof StaleElementReferenceException || e instanceof NoSuchElementException)
-        .untilAsserted(() -> browser.driver().findElement(control).click());
+    browser.click(within + " :is(a, button)", text);
   }
 
   private static void operate(String within, String label, String outcome) {
     click(within, label);
     click("dialog", label);
-    awaitText(".outcome", outcome);
+    browser.awaitText(".outcome", outcome);
   }
 
   @Test
@@ -115,12 +97,12 @@ class ApplicationBrowserTest {
         .doesNotContain("order/10100", "Release");
     browser.picture("locks-10000");
 
-    browser.driver().findElement(By.cssSelector("main input")).sendKeys("order/19\n");
-    awaitText("tbody tr", "order/19000");
+    browser.type("main input", "order/19\n");
+    browser.awaitText("tbody tr", "order/19000");
     click("main", "Next page");
-    awaitText("tbody tr", "order/19100");
+    browser.awaitText("tbody tr", "order/19100");
     browser.driver().navigate().refresh();
-    awaitText("tbody tr", "order/19100");
+    browser.awaitText("tbody tr", "order/19100");
     go("locks/?filter=x", "Nothing starts with “x”");
     go("locks/?kind=x", "must be one of");
   }
@@ -134,13 +116,13 @@ class ApplicationBrowserTest {
     shop.job(HOSTILE, Outcome.FAILED, Duration.ZERO);
     SharedQueue queue = shop.deadLetters(HOSTILE, HOSTILE, "b", "c");
     ConfigView<Integer> config = shop.config(HOSTILE + "/");
-    browser.driver().manage().logs().get(LogType.BROWSER); // Forgets the errors of other tests.
+    browser.problems(); // Forgets the errors of other tests.
 
     go("", IMAGE);
     click("main", "3 dead letters");
-    awaitText("tbody", "******");
+    browser.awaitText("tbody", "******");
     click("main", "Reveal values");
-    awaitText("tbody", TroubledShop.SECRET);
+    browser.awaitText("tbody", TroubledShop.SECRET);
     click("main", "Discard these 3");
     browser.picture("confirmation");
     click("dialog", "Cancel");
@@ -150,9 +132,9 @@ class ApplicationBrowserTest {
 
     go("locks/", "Holder");
     click("tbody", IMAGE);
-    awaitText("main h1", "é\\n\\u{202e}");
+    browser.awaitText("main h1", "é\\n\\u{202e}");
     operate("tbody", "Release", "Released");
-    awaitText("main", "It is not held");
+    browser.awaitText("main", "It is not held");
     go("elections/", "Leader");
     operate("tbody", "Release", "Released");
     go("jobs/", "Failed");
@@ -165,19 +147,18 @@ class ApplicationBrowserTest {
     await().until(() -> config.value() == 100);
     go("usage/", "Share");
     click("tbody", IMAGE);
-    awaitText(".folders", IMAGE);
+    browser.awaitText(".folders", IMAGE);
 
     assertThat(browser.driver().executeScript("return window.ran")).isNull();
-    assertThat(browser.driver().manage().logs().get(LogType.BROWSER).getAll()).isEmpty();
+    assertThat(browser.problems()).isEmpty();
   }
 
-  private static WebElement field(String label) {
-    return browser.driver().findElement(By.cssSelector("dialog [aria-label='" + label + "']"));
+  private static String field(String label) {
+    return "dialog [aria-label='" + label + "']";
   }
 
   private static void type(String label, String text) {
-    field(label).clear();
-    field(label).sendKeys(text);
+    browser.type(field(label), text);
   }
 
   @Test
@@ -189,34 +170,33 @@ class ApplicationBrowserTest {
     browser.picture("config-values");
 
     click("main", "Edit values");
-    awaitText("dialog", "To empty a masked value");
+    browser.awaitText("dialog", "To empty a masked value");
     type("limit", "many");
-    field("Delete old").click();
+    browser.click(field("Delete old"), "");
     click("dialog", "Add value");
     type("Name", IMAGE);
     type("Value", IMAGE + "\né");
     browser.picture("config-editor");
     click("dialog", "Review");
     click("dialog", "Apply");
-    awaitText("dialog + dialog", "rejects");
+    browser.awaitText("dialog + dialog", "rejects");
     click("dialog", "Cancel");
     await().until(() -> browser.number("document.querySelectorAll('dialog').length") == 1);
     type("limit", "200");
     click("dialog", "Review");
-    assertThat(browser.text("dialog table"))
-        .contains("200", "deleted", IMAGE)
-        .doesNotContain("card");
+    browser.awaitText("dialog table", "200");
+    assertThat(browser.text("dialog table")).contains("deleted", IMAGE).doesNotContain("card");
     assertThat(browser.driver().getPageSource()).doesNotContain(TroubledShop.SECRET);
     browser.picture("config-difference");
     click("dialog", "Apply");
-    awaitText(".outcome", "has the new values");
+    browser.awaitText(".outcome", "has the new values");
 
     ConfigValues values = served.store().coordination().admin().values("flags/").value();
     assertThat(values.names())
         .map(name -> values.text(name, ""))
         .containsExactly(IMAGE + "\né", TroubledShop.SECRET, "200");
     assertThat(browser.driver().executeScript("return window.ran")).isNull();
-    awaitText("main", IMAGE);
+    browser.awaitText("main", IMAGE);
     operate("main", "Erase history", "Erased");
   }
 
@@ -239,7 +219,7 @@ class ApplicationBrowserTest {
     go("configurations/flags/", "max-wait");
     assertThat(browser.driver().getPageSource()).doesNotContain(TroubledShop.SECRET);
     click("main", "Reveal values");
-    awaitText("main", "10s");
+    browser.awaitText("main", "10s");
 
     click("main", "Edit values");
     type("rate", "5");
@@ -248,11 +228,12 @@ class ApplicationBrowserTest {
     type("Value", "true");
     browser.picture("config-defaults-editor");
     click("dialog", "Review");
+    browser.awaitText("dialog table", "dry_run");
     assertThat(browser.text("dialog table")).doesNotContain("max-wait");
     click("dialog", "Apply");
-    awaitText(
+    browser.awaitText(
         ".outcome", "nothing on this instance reads it; the closest known name is \"dry-run\"");
-    awaitText("main", "Not read");
+    browser.awaitText("main", "Not read");
     browser.picture("config-settings");
     browser.use(Screen.PHONE);
     browser.picture("config-settings-phone");
@@ -266,16 +247,16 @@ class ApplicationBrowserTest {
     config.change(edit -> edit.put("banner", "two\r\nlines"));
     go("configurations/flags/", "banner");
     click("main", "Reveal values");
-    awaitText("main", "two");
+    browser.awaitText("main", "two");
 
     click("tbody", "Revert");
-    awaitText("dialog table", "deleted");
+    browser.awaitText("dialog table", "deleted");
     config.change(edit -> edit.put("limit", "60606"));
     click("dialog", "Revert");
-    awaitText("dialog", "Nothing was written");
+    browser.awaitText("dialog", "Nothing was written");
     browser.picture("config-revert");
     click("dialog", "Cancel");
-    awaitText("main", "60606");
+    browser.awaitText("main", "60606");
 
     click("main", "Edit values");
     type("limit", "8");
@@ -283,9 +264,10 @@ class ApplicationBrowserTest {
     browser.picture("config-editor-phone");
     config.change(edit -> edit.put("limit", "7"));
     click("dialog", "Review");
-    assertThat(browser.text("dialog table")).contains("60606").doesNotContain("banner");
+    browser.awaitText("dialog table", "60606");
+    assertThat(browser.text("dialog table")).doesNotContain("banner");
     click("dialog", "Apply");
-    awaitText("dialog + dialog", "Nothing was written");
+    browser.awaitText("dialog + dialog", "Nothing was written");
     browser.picture("config-difference-phone");
     assertThat(config.value()).isEqualTo(7);
   }
@@ -297,7 +279,7 @@ class ApplicationBrowserTest {
 
     go("", "9 missed runs");
     click("main", "9 missed runs");
-    awaitText("main", "from 9 h ago to ");
+    browser.awaitText("main", "from 9 h ago to ");
     operate("tbody", "Rerun these 9", "Requested 9 reruns");
     operate("tbody", "Dismiss", "Dismissed 9 missed runs");
     await().until(() -> !browser.text("main").contains("Missed and failed runs"));
@@ -311,7 +293,7 @@ class ApplicationBrowserTest {
     go("jobs/", "Overdue");
     operate("tbody", "Dismiss job", "Dismissed the job");
 
-    awaitText("main", "No jobs");
+    browser.awaitText("main", "No jobs");
   }
 
   @Test
@@ -331,9 +313,9 @@ class ApplicationBrowserTest {
     shop.job("Billing.settle", Outcome.SUCCEEDED, Duration.ofHours(2));
 
     go("", "is overdue");
-    awaitText(".headline.poor", "partitions is incomplete");
+    browser.awaitText(".headline.poor", "partitions is incomplete");
     click("main", "4 unowned partitions");
-    awaitText("tbody", "0–3");
+    browser.awaitText("tbody", "0–3");
   }
 
   private static <T> T returning(Class<T> type, T target, Object result, String name) {
@@ -400,10 +382,8 @@ class ApplicationBrowserTest {
   private void show(String path, String expected, Screen screen) throws Exception {
     go(path, expected);
     browser.picture(("shop/" + path + "/" + screen).replaceAll("/+", "-").toLowerCase(Locale.ROOT));
-    assertThat(
-            browser.number(
-                "document.documentElement.scrollWidth - document.documentElement.clientWidth"))
-        .isNotPositive();
+    String tooWide = "document.documentElement.scrollWidth - document.documentElement.clientWidth";
+    browser.eventually(() -> assertThat(browser.number(tooWide)).isNotPositive());
   }
 
   @Test
@@ -419,10 +399,10 @@ class ApplicationBrowserTest {
 
     go("jobs/", "due now");
     go("", "was changed");
-    awaitText(".headline.poor h1", "of its quota");
+    browser.awaitText(".headline.poor h1", "of its quota");
     browser.picture("overview-problems");
     click("main", "2 dead letters");
-    awaitText("tbody", "******");
+    browser.awaitText("tbody", "******");
     assertThat(browser.text("main")).contains("/team-a/").doesNotContain(TroubledShop.SECRET);
     browser.picture("queue-namespace");
     operate("tbody", "Discard", "Discarded 1 dead letter.");

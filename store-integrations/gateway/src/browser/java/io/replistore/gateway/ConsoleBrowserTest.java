@@ -30,8 +30,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
-import org.openqa.selenium.logging.LogEntry;
-import org.openqa.selenium.logging.LogType;
 
 /** The console as people use it. Pictures of all views are left in {@code target/console}. */
 @Execution(ExecutionMode.SAME_THREAD) // There is one browser.
@@ -70,49 +68,46 @@ class ConsoleBrowserTest {
   }
 
   private void go(String hash) {
-    browser.driver().get(served.url("/console/").toString() + hash);
-  }
-
-  private static void awaitText(String selector, String text) {
-    await()
-        .atMost(Duration.ofMinutes(1))
-        .until(() -> browser.text(selector), shown -> shown.contains(text));
-  }
-
-  private static void click(String text) {
-    browser.driver().findElement(By.linkText(text)).click();
+    browser.go(served.url("/console/") + hash);
   }
 
   @Test
   void navigation_startsWithTheStoresPages() {
     go("");
-    awaitText("header nav [aria-current]", "Overview");
+    browser.awaitText("header nav [aria-current]", "Overview");
     assertThat(browser.driver().findElements(By.cssSelector("header nav a")))
         .extracting(WebElement::getText)
         .startsWith("Overview", "Keys", "Watch", "Leases", "Usage");
   }
 
   @Test
-  void stored_staysText_nothingOfItRuns() {
-    problems(); // Forgets those of other tests.
-    served.put("a/" + IMAGE, SCRIPT);
-    go("#/keys/a/");
-    awaitText(".tree", IMAGE);
-    click(IMAGE);
-    awaitText("pre", SCRIPT);
-    awaitText(".versions", SCRIPT);
-    go("#/watch/");
-    awaitText(".watch", "Waiting for a change");
-    served.put("a/" + IMAGE, SCRIPT);
-    awaitText(".events", SCRIPT);
-    assertThat(browser.driver().executeScript("return window.ran")).isNull();
-    assertThat(browser.driver().findElements(By.cssSelector("main img, main script"))).isEmpty();
-    assertThat(problems()).isEmpty();
+  void page_aScriptFailsToLoadOnce_loadsAgain() {
+    browser.block("*/tree.js");
+    try {
+      go("#/");
+      browser.awaitText("main", "Cannot load the console");
+    } finally {
+      browser.block();
+    }
+    browser.awaitText(".headline", "1 of 1 member healthy");
   }
 
-  /** What the browser has complained about since the last call. */
-  private static List<LogEntry> problems() {
-    return browser.driver().manage().logs().get(LogType.BROWSER).getAll();
+  @Test
+  void stored_staysText_nothingOfItRuns() {
+    browser.problems(); // Forgets those of other tests.
+    served.put("a/" + IMAGE, SCRIPT);
+    go("#/keys/a/");
+    browser.awaitText(".tree", IMAGE);
+    browser.click(".tree a", IMAGE);
+    browser.awaitText("pre", SCRIPT);
+    browser.awaitText(".versions", SCRIPT);
+    go("#/watch/");
+    browser.awaitText(".watch", "Waiting for a change");
+    served.put("a/" + IMAGE, SCRIPT);
+    browser.awaitText(".events", SCRIPT);
+    assertThat(browser.driver().executeScript("return window.ran")).isNull();
+    assertThat(browser.driver().findElements(By.cssSelector("main img, main script"))).isEmpty();
+    assertThat(browser.problems()).isEmpty();
   }
 
   @Test
@@ -120,25 +115,22 @@ class ConsoleBrowserTest {
     IntStream.range(0, 300).forEach(i -> served.put("jobs/%03d".formatted(i), "job " + i));
     served.put("jobs/250", "again");
     go("#/keys/jobs/250");
-    awaitText(".entry h1", "250");
-    awaitText(".tree [aria-selected]", "250");
-    awaitText(".entry pre", "again");
-    awaitText(".versions", "job 250");
-    browser.driver().findElements(By.cssSelector(".versions a")).get(1).click();
-    awaitText(".old", "Showing the value at revision");
-    awaitText(".entry pre", "job 250");
+    browser.awaitText(".entry h1", "250");
+    browser.awaitText(".tree [aria-selected]", "250");
+    browser.awaitText(".entry pre", "again");
+    browser.awaitText(".versions", "job 250");
+    browser.click(".versions a", "job 250");
+    browser.awaitText(".old", "Showing the value at revision");
+    browser.awaitText(".entry pre", "job 250");
     browser.driver().navigate().back();
-    awaitText(".entry pre", "again");
-    browser
-        .driver()
-        .findElement(By.cssSelector(".tree [aria-selected]"))
-        .sendKeys(Keys.ARROW_DOWN, Keys.ENTER);
-    awaitText(".entry h1", "251");
+    browser.awaitText(".entry pre", "again");
+    browser.press(".tree [aria-selected]", Keys.ARROW_DOWN, Keys.ENTER);
+    browser.awaitText(".entry h1", "251");
     go("#/keys/jobs/15"); // only the beginning of a name
-    awaitText(".tree [tabindex='0']", "150");
+    browser.awaitText(".tree [tabindex='0']", "150");
     String top = "document.querySelector(\"%s\").getBoundingClientRect().top";
-    assertThat(browser.number(top.formatted(".tree [tabindex='0']") + "-" + top.formatted(".tree")))
-        .isBetween(-1.0, 1.0);
+    String offset = top.formatted(".tree [tabindex='0']") + "-" + top.formatted(".tree");
+    browser.eventually(() -> assertThat(browser.number(offset)).isBetween(-1.0, 1.0));
   }
 
   @Test
@@ -148,30 +140,26 @@ class ConsoleBrowserTest {
     root.put("shop/open");
     root.put("secret");
     go("#/keys/");
-    awaitText("dialog", "Log in");
+    browser.awaitText("dialog", "Log in");
     logIn("u", "wrong");
-    awaitText("dialog .problem", "authentication failed");
+    browser.awaitText("dialog .problem", "authentication failed");
     logIn("u", "p");
-    awaitText(".tree", "shop/");
+    browser.awaitText(".tree", "shop/");
     assertThat(browser.text(".tree")).doesNotContain("secret");
-    awaitText("#user", "u");
-    browser.driver().findElement(By.cssSelector("#user button")).click();
-    awaitText("dialog", "Log in");
+    browser.awaitText("#user span", "u");
+    browser.click("#user button", "Log out");
+    browser.awaitText("dialog", "Log in");
   }
 
   private static void logIn(String name, String password) {
-    var user = browser.driver().findElement(By.name("name"));
-    user.clear();
-    user.sendKeys(name);
-    var secret = browser.driver().findElement(By.name("password"));
-    secret.clear();
-    secret.sendKeys(password, Keys.ENTER);
+    browser.type("[name=name]", name);
+    browser.type("[name=password]", password + Keys.ENTER);
   }
 
   @Test
   void watch_interruptedBeforeItHasCaughtUp_goesOnWhereItWas() {
     go("#/");
-    awaitText(".headline", "1 of 1 member healthy");
+    browser.awaitText(".headline", "1 of 1 member healthy");
     browser
         .driver()
         .executeScript(
@@ -204,10 +192,10 @@ class ConsoleBrowserTest {
       served.store().kv().put("live/" + id, "", o -> o.lease(lease.id()));
     }
     go("#/leases/000000000000000a");
-    awaitText(".leases table", "live/10");
-    awaitText(".leases", "too many leases to list");
-    browser.driver().findElement(By.cssSelector(".leases input")).sendKeys("FF\n");
-    awaitText(".leases table", "live/255");
+    browser.awaitText(".leases table", "live/10");
+    browser.awaitText(".leases", "too many leases to list");
+    browser.type(".leases input", "FF\n");
+    browser.awaitText(".leases table", "live/255");
   }
 
   @Test
@@ -221,22 +209,18 @@ class ConsoleBrowserTest {
       show("#/keys/config/payment", ".entry pre", "\"retries\": 3", screen);
       show("#/leases/", ".leases table", "live/a", screen);
       show("#/watch/", ".watch", "Waiting for a change", screen);
-      Long tooWide =
-          (Long)
-              browser
-                  .driver()
-                  .executeScript("return document.documentElement.scrollWidth - innerWidth");
-      assertThat(tooWide).isNotPositive();
+      String tooWide = "document.documentElement.scrollWidth - innerWidth";
+      browser.eventually(() -> assertThat(browser.number(tooWide)).isNotPositive());
     }
   }
 
   @Test
   void overview_onAWall_fillsItWithLargeText() throws Exception {
     go("#/");
-    awaitText(".headline", "1 of 1 member healthy");
+    browser.awaitText(".headline", "1 of 1 member healthy");
     for (Screen screen : List.of(Screen.LARGE_WALL, Screen.WALL)) {
       browser.use(screen);
-      assertFillsWall();
+      browser.eventually(ConsoleBrowserTest::assertFillsWall);
     }
   }
 
@@ -278,7 +262,7 @@ class ConsoleBrowserTest {
         others.stream().filter(TestMember::isUp).forEach(TestMember::stop);
         awaitLook(cluster, ".headline.bad", "Quorum lost: 2 voters");
         awaitLook(cluster, ".facts dd.poor", " ago");
-        assertFillsWall();
+        browser.eventually(ConsoleBrowserTest::assertFillsWall);
       }
     }
   }
@@ -310,13 +294,13 @@ class ConsoleBrowserTest {
     scheduleBackups(served.store(), Files.createFile(folder.resolve("no-folder")));
     await().until(() -> served.get("/console/state").body().contains("NO_BACKUP"));
     go("#/");
-    awaitText(".headline.poor", "The last backup failed");
-    awaitText(".facts dd.poor", "no-folder");
+    browser.awaitText(".headline.poor", "The last backup failed");
+    browser.awaitText(".facts dd.poor", "no-folder");
   }
 
   private void show(String hash, String selector, String text, Screen screen) throws Exception {
     go(hash);
-    awaitText(selector, text);
+    browser.awaitText(selector, text);
     String view = hash.replaceAll("^#/([a-z]*).*", "$1");
     browser.picture(
         (view.isEmpty() ? "overview" : view) + "-" + screen.name().toLowerCase(Locale.ROOT));

@@ -41,7 +41,7 @@ class ConsoleTest {
       HttpResponse<String> page = served.get("/console/");
       assertThat(page.body()).startsWith("<!doctype html>");
       assertThat(page.headers().firstValue("content-security-policy").orElse(""))
-          .startsWith("default-src 'none'; script-src 'self';");
+          .matches("default-src 'none'; script-src 'self' 'sha256-[^']+';.*");
       assertThat(served.get("/console/../main.js").statusCode()).isEqualTo(404);
       assertThat(served.get("/console/state", "Origin", "http://evil").statusCode()).isEqualTo(403);
     }

@@ -6,6 +6,9 @@ import io.replistore.gateway.shaded.grpc.Status;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -54,12 +57,25 @@ final class ConsoleFiles {
    * Stored data is rendered as text. Should that ever fail, this policy still blocks its execution.
    */
   private static final String POLICY =
-      "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self';"
-          + " base-uri 'none'; form-action 'none'; frame-ancestors 'none';"
+      "default-src 'none'; script-src 'self' 'sha256-HASH'; style-src 'self'; img-src 'self';"
+          + " connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none';"
           + " require-trusted-types-for 'script'; trusted-types 'none'";
 
   private final Map<String, String> texts =
       NAMES.stream().collect(Collectors.toMap(Function.identity(), ConsoleFiles::read));
+  private final String policy = POLICY.replace("HASH", hashOfInlineScript(read(PAGE)));
+
+  private static String hashOfInlineScript(String page) {
+    int start = page.indexOf("<script>") + "<script>".length();
+    // A browser hashes the script after it has normalized the line breaks.
+    String script = page.substring(start, page.indexOf("</script>", start)).replace("\r\n", "\n");
+    try {
+      byte[] hash = MessageDigest.getInstance("SHA-256").digest(script.getBytes(UTF_8));
+      return Base64.getEncoder().encodeToString(hash);
+    } catch (NoSuchAlgorithmException e) {
+      throw new AssertionError("every Java platform has SHA-256", e);
+    }
+  }
 
   private static String read(String name) {
     try (InputStream file = ConsoleFiles.class.getResourceAsStream("console/" + name)) {
@@ -80,7 +96,7 @@ final class ConsoleFiles {
       return;
     }
     exchange
-        .with("Content-Security-Policy", POLICY)
+        .with("Content-Security-Policy", policy)
         .with("Referrer-Policy", "no-referrer")
         // Prevents stale files after an upgrade.
         .with("Cache-Control", "no-cache")
