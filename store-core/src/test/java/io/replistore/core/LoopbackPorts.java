@@ -13,7 +13,8 @@ import java.util.stream.Stream;
 
 /**
  * Finds free ports below the ephemeral range. While this JVM runs, a port is never handed out
- * twice, even to tests in other JVMs, so it stays free while a member is down.
+ * twice, even to tests in other JVMs, so it stays free while a member is down. Code that cannot use
+ * this class takes its ports from outside this range, 20,000 to 31,999.
  */
 public final class LoopbackPorts {
   private static final int FIRST = 20_000;
@@ -46,11 +47,13 @@ public final class LoopbackPorts {
         .toList();
   }
 
-  private static boolean take(int port) {
+  static boolean take(int port) {
     InetAddress loopback = InetAddress.getLoopbackAddress();
-    try (ServerSocket free = new ServerSocket(port, 1, loopback)) {
-      return free.isBound()
-          && RESERVATIONS.add(new DatagramSocket(port - RESERVATION_OFFSET, loopback));
+    try {
+      // Reserve first: the check occupies the port for a moment, which would fail its owner's bind.
+      RESERVATIONS.add(new DatagramSocket(port - RESERVATION_OFFSET, loopback));
+      new ServerSocket(port, 1, loopback).close();
+      return true;
     } catch (IOException e) {
       return false; // the port is in use
     }

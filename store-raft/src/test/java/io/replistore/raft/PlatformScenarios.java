@@ -6,13 +6,12 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.cluster.StoreMetrics;
 import io.replistore.api.error.DataDirectoryInUseException;
+import io.replistore.core.LoopbackPorts;
 import io.replistore.core.internal.store.storage.DurableFiles;
 import java.io.BufferedReader;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +27,8 @@ import java.util.function.BooleanSupplier;
 /**
  * Exercises what differs between operating systems: sockets, file names, locks, renames, deletes
  * and killed processes. It uses no test library, so that {@code .ci/windows} can run it with the
- * product's jar alone. Each scenario continues from the state that the previous one left.
+ * product's jar and {@link LoopbackPorts} alone. Each scenario continues from the state that the
+ * previous one left.
  */
 final class PlatformScenarios implements AutoCloseable {
   static final int PORTS = 3;
@@ -58,7 +58,7 @@ final class PlatformScenarios implements AutoCloseable {
   public static void main(String[] args) throws Exception {
     System.out.println(System.getProperty("os.name") + ", Java " + Runtime.version());
     Path root = Files.createTempDirectory("scenarios");
-    try (PlatformScenarios scenarios = new PlatformScenarios(root, freePorts())) {
+    try (PlatformScenarios scenarios = new PlatformScenarios(root, LoopbackPorts.free(PORTS))) {
       scenarios.runAll();
     }
   }
@@ -262,15 +262,6 @@ final class PlatformScenarios implements AutoCloseable {
 
   private String address(String name) {
     return "127.0.0.1:" + ports.get(NAMES.indexOf(name));
-  }
-
-  private static List<Integer> freePorts() throws IOException {
-    InetAddress loopback = InetAddress.getLoopbackAddress();
-    try (ServerSocket a = new ServerSocket(0, 1, loopback);
-        ServerSocket b = new ServerSocket(0, 1, loopback);
-        ServerSocket c = new ServerSocket(0, 1, loopback)) {
-      return List.of(a.getLocalPort(), b.getLocalPort(), c.getLocalPort());
-    }
   }
 
   private static void await(String what, BooleanSupplier condition) throws InterruptedException {

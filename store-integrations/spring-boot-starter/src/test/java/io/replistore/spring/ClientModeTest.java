@@ -13,6 +13,7 @@ import io.replistore.api.coordination.Coordination;
 import io.replistore.api.coordination.Schedule;
 import io.replistore.api.coordination.ScheduledJob;
 import io.replistore.core.InMemoryStore;
+import io.replistore.core.LoopbackPorts;
 import io.replistore.core.NeedsSockets;
 import io.replistore.gateway.EtcdGateway;
 import io.replistore.gateway.GatewayAuth;
@@ -50,7 +51,9 @@ class ClientModeTest {
 
   private void openGateway(GatewayConfig.Builder config) {
     GatewayAuth auth = GatewayAuth.DEFAULT.withPasswordRounds(10);
-    gateway = EtcdGateway.open(server, config.listen("127.0.0.1:0").auth(auth).build());
+    // Some tests close the gateway, and expect that nothing else listens there.
+    String address = "127.0.0.1:" + LoopbackPorts.free();
+    gateway = EtcdGateway.open(server, config.listen(address).auth(auth).build());
   }
 
   @AfterEach

@@ -4,21 +4,22 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.raft.RaftStore;
 import io.replistore.raft.RaftStoreConfig;
 import java.io.IOException;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.LinkedHashSet;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
-import java.util.Set;
 import java.util.TreeMap;
 
 /** The members a, b and c of one cluster, on loopback. */
 final class Members implements AutoCloseable {
   static final String CLUSTER = "orders";
+
+  private static final List<DatagramSocket> RESERVATIONS = new ArrayList<>();
 
   private final Path root;
   private final Duration electionTimeout;
@@ -34,18 +35,23 @@ final class Members implements AutoCloseable {
     }
   }
 
-  /** Below the ephemeral port range, so that outgoing connections do not take them. */
+  /**
+   * Below the ephemeral port range, so that outgoing connections do not take them. A UDP socket
+   * with the same number reserves each against other applications, until this JVM exits.
+   */
   static List<Integer> freePorts(int count) {
-    Set<Integer> found = new LinkedHashSet<>();
-    while (found.size() < count) {
-      int port = new Random().nextInt(20_000, 32_000);
-      try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-        found.add(socket.getLocalPort());
+    InetAddress loopback = InetAddress.getLoopbackAddress();
+    List<Integer> found = new ArrayList<>();
+    for (int port = 15_000; found.size() < count; port++) {
+      try {
+        RESERVATIONS.add(new DatagramSocket(port, loopback));
+        new ServerSocket(port, 1, loopback).close();
+        found.add(port);
       } catch (IOException e) {
         // The port is in use.
       }
     }
-    return List.copyOf(found);
+    return found;
   }
 
   Path directory(String name) {

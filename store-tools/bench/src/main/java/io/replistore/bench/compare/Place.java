@@ -1,12 +1,9 @@
 package io.replistore.bench.compare;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -22,20 +19,9 @@ record Place(
     Path directory, List<Integer> ports, List<Integer> routes, @Nullable Certificates tls) {
   private static final int PORTS = 12;
 
-  /** Below the ephemeral port range. */
-  private static final int LOWEST_PORT = 10_000;
-
-  private static final int HIGHEST_PORT = 30_000;
-
   /** A place with currently unused ports. */
   static Place in(Path directory) {
-    List<Integer> ports =
-        IntStream.generate(() -> ThreadLocalRandom.current().nextInt(LOWEST_PORT, HIGHEST_PORT))
-            .distinct()
-            .filter(Place::free)
-            .limit(PORTS)
-            .boxed()
-            .toList();
+    List<Integer> ports = Ports.reserve(PORTS);
     return new Place(directory, ports, ports, null);
   }
 
@@ -55,14 +41,6 @@ record Place(
 
   String scheme() {
     return tls == null ? "http://" : "https://";
-  }
-
-  private static boolean free(int port) {
-    try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-      return socket.isBound();
-    } catch (IOException e) {
-      return false;
-    }
   }
 
   /** Names and addresses of members, as {@code m0=127.0.0.1:10000}. */

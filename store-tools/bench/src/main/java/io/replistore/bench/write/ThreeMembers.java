@@ -2,13 +2,12 @@ package io.replistore.bench.write;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.MemberId;
+import io.replistore.bench.compare.Ports;
 import io.replistore.raft.RaftStore;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.RaftMember;
 import io.replistore.raft.internal.io.MemberEnvironment;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,7 +25,7 @@ final class ThreeMembers implements AutoCloseable {
   private final List<ReplicatedStore> stores = new ArrayList<>();
 
   ThreeMembers() throws IOException {
-    List<Integer> ports = freePorts();
+    List<Integer> ports = Ports.reserve(COUNT);
     for (int i = 0; i < COUNT; i++) {
       peers[i] = name(i) + "=127.0.0.1:" + ports.get(i);
     }
@@ -48,20 +47,9 @@ final class ThreeMembers implements AutoCloseable {
     return "m" + member;
   }
 
-  private static List<Integer> freePorts() throws IOException {
-    List<ServerSocket> sockets = new ArrayList<>();
-    for (int i = 0; i < COUNT; i++) {
-      sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-    }
-    for (ServerSocket socket : sockets) {
-      socket.close();
-    }
-    return sockets.stream().map(ServerSocket::getLocalPort).toList();
-  }
-
   /** Adds a fourth member without a vote, which the caller must kill. */
   RaftMember addLearner(String name) throws IOException {
-    String address = "127.0.0.1:" + freePorts().get(0);
+    String address = "127.0.0.1:" + Ports.reserve(1).getFirst();
     leader().cluster().membership().addLearner(new MemberId(name), address);
     RaftStoreConfig config =
         RaftStoreConfig.builder()

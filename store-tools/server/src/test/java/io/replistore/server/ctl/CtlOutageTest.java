@@ -12,6 +12,7 @@ import io.replistore.api.cluster.Cluster;
 import io.replistore.api.cluster.LocalHealth;
 import io.replistore.api.error.NoSpaceException;
 import io.replistore.core.BackupFolder;
+import io.replistore.core.LoopbackPorts;
 import io.replistore.core.NeedsSockets;
 import io.replistore.gateway.EtcdGateway;
 import io.replistore.gateway.GatewayAuth;
@@ -100,6 +101,7 @@ class CtlOutageTest {
                       .startsWith("DATA_LOST"));
         }
       }
+      address = "127.0.0.1:" + LoopbackPorts.free();
       awaitOutput(1, "cannot connect to " + address, "--endpoints");
     }
   }

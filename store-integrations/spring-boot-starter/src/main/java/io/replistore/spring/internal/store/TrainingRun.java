@@ -1,14 +1,13 @@
 package io.replistore.spring.internal.store;
 
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.error.AddressInUseException;
 import io.replistore.raft.RaftStore;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.spring.internal.properties.ReplistoreProperties;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
@@ -28,6 +27,11 @@ public final class TrainingRun {
   private static final Pattern RECORDING =
       Pattern.compile(
           "-XX:(ArchiveClassesAtExit=.+|DumpLoadedClassList=.+|AOTCacheOutput=.+|AOTMode=record)");
+
+  /** Below the ephemeral range, where outgoing connections take no ports. */
+  private static final int FIRST_PORT = 32_000;
+
+  private static final int LAST_PORT = 32_767;
 
   private TrainingRun() {}
 
@@ -63,21 +67,27 @@ public final class TrainingRun {
           "training run: using a temporary store instead of the configured member; its writes are"
               + " not kept directory={}",
           directory);
-      return RaftStore.open(
-          RaftStoreConfig.builder()
-              .clusterName("training")
-              .self("training", "127.0.0.1:" + freePort())
-              .dataDirectory(directory)
-              .build());
+      return openOnFreePort(directory);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot open a temporary store for the training run", e);
     }
   }
 
-  private static int freePort() throws IOException {
-    try (ServerSocket socket =
-        new ServerSocket(0, 1, InetAddress.getByAddress(new byte[] {127, 0, 0, 1}))) {
-      return socket.getLocalPort();
+  /** The member binds each candidate itself, because a port that was only checked can be taken. */
+  private static ReplicatedStore openOnFreePort(Path directory) {
+    for (int port = FIRST_PORT; ; port++) {
+      try {
+        return RaftStore.open(
+            RaftStoreConfig.builder()
+                .clusterName("training")
+                .self("training", "127.0.0.1:" + port)
+                .dataDirectory(directory.resolve(Integer.toString(port)))
+                .build());
+      } catch (AddressInUseException e) {
+        if (port == LAST_PORT) {
+          throw e;
+        }
+      }
     }
   }
 }
