@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.error.MajorityAliveException;
-import io.replistore.examples.demo.FreePorts;
+import io.replistore.core.LoopbackPorts;
 import io.replistore.raft.RaftStore;
 import io.replistore.raft.RaftStoreConfig;
 import java.nio.file.Path;
@@ -19,7 +19,7 @@ class RecoveryExampleTest {
   private RaftStoreConfig config(String directory) {
     return RaftStoreConfig.builder()
         .clusterName("orders")
-        .self("orders-0", "127.0.0.1:" + FreePorts.find(1).get(0))
+        .self("orders-0", "127.0.0.1:" + LoopbackPorts.free())
         .dataDirectory(root.resolve(directory))
         .build();
   }
