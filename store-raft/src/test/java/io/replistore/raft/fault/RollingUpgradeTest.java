@@ -111,9 +111,6 @@ class RollingUpgradeTest {
 
     assertThat(status).as(Files.readString(errors)).isZero();
     assertThat(Files.readAllLines(output)).hasSize(2 * commands.size()).containsOnly("Done");
-    assertThat(Command.Kind.values())
-        .filteredOn(Command.Kind::isClientWrite)
-        .hasSameElementsAs(commands.stream().map(Command::kind).toList());
   }
 
   /** The program, with its imports from store-core changed to the packages of the release. */

@@ -43,21 +43,16 @@ record IdentifiedWrite(Proposer proposer, WriteId id, LongSupplier history) impl
   private RequestId requestId(Command command) {
     // These numbers must be the same in all releases.
     int kind =
-        switch (command.unconditional().kind()) {
-          case PUT -> 0;
-          case DELETE -> 1;
-          case TXN -> 2;
-          case COMPACT -> 3;
-          case LEASE_GRANT -> 4;
-          case LEASE_REVOKE -> 5;
-          case CONDITIONAL,
-              LEASE_EXPIRE,
-              LEASE_CHECKPOINT,
-              LEASE_RENEW,
-              LEASE_TICK,
-              BEGIN_MEMBER_CHANGE,
-              SETTLE_MEMBER_CHANGE ->
-              throw new IllegalArgumentException("not a client's write: " + command.kind());
+        switch (command.unconditional()) {
+          case Command.Put _ -> 0;
+          case Command.Delete _ -> 1;
+          case Command.Txn _ -> 2;
+          case Command.Compact _ -> 3;
+          case Command.LeaseGrant _ -> 4;
+          case Command.LeaseRevoke _ -> 5;
+          case Command.Conditional _, Command.LeaderCommand _ ->
+              throw new IllegalArgumentException(
+                  "not a client's write: " + command.getClass().getSimpleName());
         };
     // No member's own counter reaches 2⁶².
     long sequence =
@@ -66,13 +61,12 @@ record IdentifiedWrite(Proposer proposer, WriteId id, LongSupplier history) impl
   }
 
   private static Outcome known(Outcome outcome) {
-    if (outcome instanceof Outcome.ResponseLost lost) {
-      throw lost.failure();
-    }
-    if (outcome instanceof Outcome.Forgotten) {
-      throw new UnavailableException(
-          "the write's ID is older than the deduplication history; this attempt was not applied");
-    }
-    return outcome;
+    return switch (outcome) {
+      case Outcome.Done _, Outcome.Rejected _ -> outcome;
+      case Outcome.ResponseLost lost -> throw lost.failure();
+      case Outcome.Forgotten _ ->
+          throw new UnavailableException(
+              "the write's ID is older than the deduplication history; this attempt was not applied");
+    };
   }
 }

@@ -105,66 +105,49 @@ public final class KeyTtls implements Proposer {
 
   /** Whether {@code command} may grant, renew or checkpoint a lease. */
   public static boolean setsDeadlines(Command command) {
-    return switch (command.kind()) {
-      case CONDITIONAL -> setsDeadlines(command.unconditional());
-      case PUT, TXN -> firstTtl(command).isPresent();
-      case LEASE_GRANT, LEASE_RENEW, LEASE_CHECKPOINT -> true;
-      case DELETE,
-          COMPACT,
-          LEASE_REVOKE,
-          LEASE_EXPIRE,
-          LEASE_TICK,
-          BEGIN_MEMBER_CHANGE,
-          SETTLE_MEMBER_CHANGE ->
+    return switch (command) {
+      case Command.Conditional conditional -> setsDeadlines(conditional.write());
+      case Command.Put _, Command.Txn _ -> firstTtl(command).isPresent();
+      case Command.LeaseGrant _, Command.LeaseRenew _, Command.LeaseCheckpoint _ -> true;
+      case Command.Delete _,
+          Command.Compact _,
+          Command.LeaseRevoke _,
+          Command.LeaseExpire _,
+          Command.LeaseTick _,
+          Command.BeginMemberChange _,
+          Command.SettleMemberChange _ ->
           false;
     };
   }
 
   private static Optional<Duration> firstTtl(Command command) {
-    return switch (command.kind()) {
-      case CONDITIONAL -> firstTtl(command.unconditional());
-      case PUT -> ((Command.Put) command).op().options().ttl();
-      case TXN -> TxnPuts.firstTtl(((Command.Txn) command).request());
-      case DELETE,
-          COMPACT,
-          LEASE_GRANT,
-          LEASE_REVOKE,
-          LEASE_EXPIRE,
-          LEASE_CHECKPOINT,
-          LEASE_RENEW,
-          LEASE_TICK,
-          BEGIN_MEMBER_CHANGE,
-          SETTLE_MEMBER_CHANGE ->
+    return switch (command) {
+      case Command.Conditional conditional -> firstTtl(conditional.write());
+      case Command.Put put -> put.op().options().ttl();
+      case Command.Txn txn -> TxnPuts.firstTtl(txn.request());
+      case Command.Delete _,
+          Command.Compact _,
+          Command.LeaseGrant _,
+          Command.LeaseRevoke _,
+          Command.LeaderCommand _ ->
           Optional.empty();
     };
   }
 
   /** {@code command} with {@code change} applied to the options of all its puts. */
   private static Command map(Command command, UnaryOperator<PutOptions> change) {
-    return switch (command.kind()) {
-      case CONDITIONAL -> {
-        Command.Conditional conditional = (Command.Conditional) command;
-        yield new Command.Conditional(conditional.condition(), map(conditional.write(), change));
-      }
-      case PUT -> {
-        Command.Put put = (Command.Put) command;
-        yield new Command.Put(TxnPuts.map(put.op(), change), put.quotaBytes());
-      }
-      case TXN -> {
-        Command.Txn txn = (Command.Txn) command;
-        yield new Command.Txn(
-            TxnPuts.map(txn.request(), change), txn.responseBytesMax(), txn.quotaBytes());
-      }
-      case DELETE,
-          COMPACT,
-          LEASE_GRANT,
-          LEASE_REVOKE,
-          LEASE_EXPIRE,
-          LEASE_CHECKPOINT,
-          LEASE_RENEW,
-          LEASE_TICK,
-          BEGIN_MEMBER_CHANGE,
-          SETTLE_MEMBER_CHANGE ->
+    return switch (command) {
+      case Command.Conditional(var condition, var write) ->
+          new Command.Conditional(condition, map(write, change));
+      case Command.Put(var op, long quotaBytes) ->
+          new Command.Put(TxnPuts.map(op, change), quotaBytes);
+      case Command.Txn(var request, long responseBytesMax, long quotaBytes) ->
+          new Command.Txn(TxnPuts.map(request, change), responseBytesMax, quotaBytes);
+      case Command.Delete _,
+          Command.Compact _,
+          Command.LeaseGrant _,
+          Command.LeaseRevoke _,
+          Command.LeaderCommand _ ->
           command;
     };
   }

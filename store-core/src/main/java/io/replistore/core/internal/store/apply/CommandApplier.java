@@ -81,45 +81,33 @@ final class CommandApplier {
   }
 
   private Result apply(Command command) {
-    return switch (command.kind()) {
-      case CONDITIONAL -> {
-        Command.Conditional conditional = (Command.Conditional) command;
-        check(conditional.condition());
-        yield apply(conditional.write());
+    return switch (command) {
+      case Command.Conditional(var condition, var write) -> {
+        check(condition);
+        yield apply(write);
       }
-      case PUT -> put((Command.Put) command);
-      case DELETE -> delete((Command.Delete) command);
-      case TXN -> txn((Command.Txn) command);
-      case COMPACT -> compact(((Command.Compact) command).revision());
-      case LEASE_GRANT -> grant((Command.LeaseGrant) command);
-      case LEASE_REVOKE -> revoke((Command.LeaseRevoke) command);
-      case LEASE_EXPIRE -> {
-        leases.expire(((Command.LeaseExpire) command).leases());
-        yield acknowledged();
-      }
-      case LEASE_CHECKPOINT -> {
-        leases.checkpoint(((Command.LeaseCheckpoint) command).entries());
-        yield acknowledged();
-      }
-      case LEASE_RENEW -> {
-        leases.renew((Command.LeaseRenew) command);
-        yield acknowledged();
-      }
-      case LEASE_TICK -> {
-        leases.tick((Command.LeaseTick) command);
-        yield acknowledged();
-      }
-      case BEGIN_MEMBER_CHANGE -> {
-        Command.BeginMemberChange begin = (Command.BeginMemberChange) command;
-        members.begin(begin.number(), begin.change());
-        yield acknowledged();
-      }
-      case SETTLE_MEMBER_CHANGE -> {
-        Command.SettleMemberChange settle = (Command.SettleMemberChange) command;
-        members.settle(settle.number(), settle.done());
+      case Command.Put put -> put(put);
+      case Command.Delete delete -> delete(delete);
+      case Command.Txn txn -> txn(txn);
+      case Command.Compact(long revision) -> compact(revision);
+      case Command.LeaseGrant grant -> grant(grant);
+      case Command.LeaseRevoke revoke -> revoke(revoke);
+      case Command.LeaderCommand upkeep -> {
+        applyUpkeep(upkeep);
         yield acknowledged();
       }
     };
+  }
+
+  private void applyUpkeep(Command.LeaderCommand command) {
+    switch (command) {
+      case Command.LeaseExpire expire -> leases.expire(expire.leases());
+      case Command.LeaseCheckpoint checkpoint -> leases.checkpoint(checkpoint.entries());
+      case Command.LeaseRenew renew -> leases.renew(renew);
+      case Command.LeaseTick tick -> leases.tick(tick);
+      case Command.BeginMemberChange(long number, var change) -> members.begin(number, change);
+      case Command.SettleMemberChange(long number, boolean done) -> members.settle(number, done);
+    }
   }
 
   private void check(WriteCondition condition) {

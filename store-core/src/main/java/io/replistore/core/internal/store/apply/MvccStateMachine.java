@@ -153,22 +153,22 @@ public final class MvccStateMachine implements StateMachine {
   }
 
   private static boolean readsCommitted(Command command, MvccWriter writer) {
-    return switch (command.kind()) {
-      case CONDITIONAL -> {
-        Command.Conditional conditional = (Command.Conditional) command;
-        yield conditional.condition().leases().stream().anyMatch(writer::hasMovedKeys)
-            || readsCommitted(conditional.write(), writer);
-      }
-      case TXN -> readsPast(((Command.Txn) command).request());
-      case COMPACT, LEASE_TICK -> true;
-      case LEASE_RENEW ->
-          ((Command.LeaseRenew) command).ids().stream().anyMatch(writer::hasMovedKeys);
-      case LEASE_REVOKE -> writer.hasMovedKeys(((Command.LeaseRevoke) command).id());
-      case LEASE_EXPIRE -> {
-        Command.LeaseExpire expire = (Command.LeaseExpire) command;
-        yield expire.leases().stream().anyMatch(lease -> writer.hasMovedKeys(lease.id()));
-      }
-      case PUT, DELETE, LEASE_GRANT, LEASE_CHECKPOINT, BEGIN_MEMBER_CHANGE, SETTLE_MEMBER_CHANGE ->
+    return switch (command) {
+      case Command.Conditional(var condition, var write) ->
+          condition.leases().stream().anyMatch(writer::hasMovedKeys)
+              || readsCommitted(write, writer);
+      case Command.Txn txn -> readsPast(txn.request());
+      case Command.Compact _, Command.LeaseTick _ -> true;
+      case Command.LeaseRenew renew -> renew.ids().stream().anyMatch(writer::hasMovedKeys);
+      case Command.LeaseRevoke revoke -> writer.hasMovedKeys(revoke.id());
+      case Command.LeaseExpire expire ->
+          expire.leases().stream().anyMatch(lease -> writer.hasMovedKeys(lease.id()));
+      case Command.Put _,
+          Command.Delete _,
+          Command.LeaseGrant _,
+          Command.LeaseCheckpoint _,
+          Command.BeginMemberChange _,
+          Command.SettleMemberChange _ ->
           false;
     };
   }
@@ -179,8 +179,11 @@ public final class MvccStateMachine implements StateMachine {
   }
 
   private static boolean readsPast(Op op) {
-    return (op instanceof Op.Range range && range.options().read().atRevision().isPresent())
-        || (op instanceof Op.Nested nested && readsPast(nested.request()));
+    return switch (op) {
+      case Op.Range range -> range.options().read().atRevision().isPresent();
+      case Op.Nested nested -> readsPast(nested.request());
+      case Op.Put _, Op.Delete _ -> false;
+    };
   }
 
   @Override

@@ -8,7 +8,6 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.KeyNotFoundException;
 import io.replistore.api.error.RequestException;
 import io.replistore.api.kv.CompactResult;
-import io.replistore.api.kv.Op;
 import io.replistore.api.kv.PutResult;
 import io.replistore.api.lease.Lease;
 import io.replistore.api.lease.LeaseRevoked;
@@ -44,37 +43,22 @@ record ResponseReplayer(MemberId self, MvccStore store) {
 
   private Outcome respond(Command command, RememberedOutcome then) {
     Header header = header(then.revision(), then);
-    return switch (command.kind()) {
-      case CONDITIONAL -> respond(command.unconditional(), then);
-      case PUT -> {
-        Op.Put put = ((Command.Put) command).op();
-        yield then.kind().isDone() && !put.options().previous()
-            ? done(new PutResult(header, null), then)
-            : dryRun(requests -> requests.put(put), then);
-      }
-      case DELETE -> {
-        Command.Delete delete = (Command.Delete) command;
-        yield dryRun(requests -> requests.delete(delete.op(), delete.responseBytesMax()), then);
-      }
-      case TXN -> {
-        Command.Txn txn = (Command.Txn) command;
-        yield dryRun(requests -> requests.txn(txn.request(), txn.responseBytesMax(), true), then);
-      }
-      case COMPACT -> done(new CompactResult(header), then);
-      case LEASE_GRANT -> {
-        Command.LeaseGrant grant = (Command.LeaseGrant) command;
-        yield done(new Lease(header, grant.id(), Duration.ofMillis(grant.ttlMillis())), then);
-      }
-      case LEASE_REVOKE ->
-          done(new LeaseRevoked(header, ((Command.LeaseRevoke) command).id()), then);
-      // A member of 0.5.0 retries an empty checkpoint, which is its no-op.
-      case LEASE_EXPIRE,
-          LEASE_CHECKPOINT,
-          LEASE_RENEW,
-          LEASE_TICK,
-          BEGIN_MEMBER_CHANGE,
-          SETTLE_MEMBER_CHANGE ->
-          done(new Outcome.Acknowledged(header), then);
+    return switch (command) {
+      case Command.Conditional conditional -> respond(conditional.write(), then);
+      case Command.Put(var put, _) ->
+          then.kind().isDone() && !put.options().previous()
+              ? done(new PutResult(header, null), then)
+              : dryRun(requests -> requests.put(put), then);
+      case Command.Delete(var delete, long bytesMax) ->
+          dryRun(requests -> requests.delete(delete, bytesMax), then);
+      case Command.Txn(var txn, long bytesMax, _) ->
+          dryRun(requests -> requests.txn(txn, bytesMax, true), then);
+      case Command.Compact _ -> done(new CompactResult(header), then);
+      case Command.LeaseGrant grant ->
+          done(new Lease(header, grant.id(), Duration.ofMillis(grant.ttlMillis())), then);
+      case Command.LeaseRevoke revoke -> done(new LeaseRevoked(header, revoke.id()), then);
+      // A log of 0.5.0 can repeat an empty checkpoint, which was its no-op.
+      case Command.LeaderCommand _ -> done(new Outcome.Acknowledged(header), then);
     };
   }
 

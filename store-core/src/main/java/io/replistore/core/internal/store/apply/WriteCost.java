@@ -22,21 +22,12 @@ public final class WriteCost {
 
   /** The cost of {@code command}; 0 if the quota never rejects the command. */
   public long of(Command command) {
-    return switch (command.kind()) {
-      case CONDITIONAL -> of(command.unconditional());
-      case PUT -> of(((Command.Put) command).op());
-      case TXN -> of(((Command.Txn) command).request());
-      case LEASE_GRANT -> StoreSize.LEASE_BYTES;
-      case DELETE,
-          COMPACT,
-          LEASE_REVOKE,
-          LEASE_EXPIRE,
-          LEASE_CHECKPOINT,
-          LEASE_RENEW,
-          LEASE_TICK,
-          BEGIN_MEMBER_CHANGE,
-          SETTLE_MEMBER_CHANGE ->
-          0;
+    return switch (command) {
+      case Command.Conditional conditional -> of(conditional.write());
+      case Command.Put put -> of(put.op());
+      case Command.Txn txn -> of(txn.request());
+      case Command.LeaseGrant _ -> StoreSize.LEASE_BYTES;
+      case Command.Delete _, Command.Compact _, Command.LeaseRevoke _, Command.LeaderCommand _ -> 0;
     };
   }
 
@@ -55,11 +46,12 @@ public final class WriteCost {
   private long of(List<Op> ops) {
     long sum = 0;
     for (Op op : ops) {
-      if (op instanceof Op.Put put) {
-        sum += of(put);
-      } else if (op instanceof Op.Nested nested) {
-        sum += of(nested.request());
-      }
+      sum +=
+          switch (op) {
+            case Op.Put put -> of(put);
+            case Op.Nested nested -> of(nested.request());
+            case Op.Range _, Op.Delete _ -> 0;
+          };
     }
     return sum;
   }

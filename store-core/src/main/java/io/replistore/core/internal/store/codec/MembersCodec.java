@@ -8,6 +8,16 @@ import io.replistore.api.error.StoreException;
 import io.replistore.core.internal.store.members.ClusterVersion;
 import io.replistore.core.internal.store.members.Incarnation;
 import io.replistore.core.internal.store.members.MemberChange;
+import io.replistore.core.internal.store.members.MemberChange.AddLearner;
+import io.replistore.core.internal.store.members.MemberChange.Bootstrap;
+import io.replistore.core.internal.store.members.MemberChange.Demote;
+import io.replistore.core.internal.store.members.MemberChange.Forget;
+import io.replistore.core.internal.store.members.MemberChange.Hold;
+import io.replistore.core.internal.store.members.MemberChange.Move;
+import io.replistore.core.internal.store.members.MemberChange.Promote;
+import io.replistore.core.internal.store.members.MemberChange.Relocate;
+import io.replistore.core.internal.store.members.MemberChange.Remove;
+import io.replistore.core.internal.store.members.MemberChange.Renew;
 import io.replistore.core.internal.store.members.MemberEntry;
 import io.replistore.core.internal.store.members.MemberTable;
 import io.replistore.core.internal.store.members.MemberTable.Pending;
@@ -132,8 +142,7 @@ public final class MembersCodec {
     for (MemberId id : table.removed()) {
       length += 2 + id.name().length();
     }
-    if (table.pending().isPresent()
-        && table.pending().get().change() instanceof MemberChange.AddLearner add) {
+    if (table.pending().isPresent() && table.pending().get().change() instanceof AddLearner add) {
       length += 3 * add.address().length();
     }
     return length + 256;
@@ -147,29 +156,26 @@ public final class MembersCodec {
     MemberChange change = pending.get().change();
     out.put(code(change)).putLong(pending.get().number());
     putText(out, change.member().name());
-    if (change instanceof MemberChange.AddLearner add) {
+    if (change instanceof AddLearner add) {
       putText(out, add.address());
       if (add.incarnation() != Incarnation.FIRST) {
         out.putInt(add.incarnation());
       }
-    } else if (change instanceof MemberChange.Renew renew) {
+    } else if (change instanceof Renew renew) {
       out.putInt(renew.incarnation());
     }
   }
 
   private static byte code(MemberChange change) {
-    return switch (change.kind()) {
+    return switch (change) {
       // Older releases know only the first form.
-      case ADD_LEARNER ->
-          ((MemberChange.AddLearner) change).incarnation() == Incarnation.FIRST
-              ? ADD
-              : ADD_INCARNATION;
-      case RENEW -> RENEW;
-      case PROMOTE -> PROMOTE;
-      case REMOVE -> REMOVE;
-      case DEMOTE -> DEMOTE;
-      case FORGET -> FORGET;
-      case BOOTSTRAP, HOLD, MOVE, RELOCATE ->
+      case AddLearner add -> add.incarnation() == Incarnation.FIRST ? ADD : ADD_INCARNATION;
+      case Renew _ -> RENEW;
+      case Promote _ -> PROMOTE;
+      case Remove _ -> REMOVE;
+      case Demote _ -> DEMOTE;
+      case Forget _ -> FORGET;
+      case Bootstrap _, Hold _, Move _, Relocate _ ->
           throw new IllegalStateException("this kind of change cannot be pending: " + change);
     };
   }
@@ -246,13 +252,13 @@ public final class MembersCodec {
     MemberId id = takeId(in);
     MemberChange change =
         switch (code) {
-          case ADD -> new MemberChange.AddLearner(id, takeText(in));
-          case ADD_INCARNATION -> new MemberChange.AddLearner(id, takeText(in), in.getInt());
-          case RENEW -> new MemberChange.Renew(id, in.getInt());
-          case PROMOTE -> new MemberChange.Promote(id);
-          case REMOVE -> new MemberChange.Remove(id);
-          case DEMOTE -> new MemberChange.Demote(id);
-          case FORGET -> new MemberChange.Forget(id);
+          case ADD -> new AddLearner(id, takeText(in));
+          case ADD_INCARNATION -> new AddLearner(id, takeText(in), in.getInt());
+          case RENEW -> new Renew(id, in.getInt());
+          case PROMOTE -> new Promote(id);
+          case REMOVE -> new Remove(id);
+          case DEMOTE -> new Demote(id);
+          case FORGET -> new Forget(id);
           default -> throw malformed(null);
         };
     return Optional.of(new Pending(number, change));

@@ -16,50 +16,15 @@ import java.util.List;
  * entry would stop every member at every start.
  */
 public sealed interface Command {
-  /**
-   * One constant for each record, because Java 17 cannot switch over types. Decide about a command
-   * in a switch <em>expression</em> without {@code default}, which stops compiling when a kind is
-   * added.
-   */
-  enum Kind {
-    CONDITIONAL,
-    PUT,
-    DELETE,
-    TXN,
-    COMPACT,
-    LEASE_GRANT,
-    LEASE_REVOKE,
-    LEASE_EXPIRE,
-    LEASE_CHECKPOINT,
-    LEASE_RENEW,
-    LEASE_TICK,
-    BEGIN_MEMBER_CHANGE,
-    SETTLE_MEMBER_CHANGE;
+  /** A command that any member may propose and retry. */
+  sealed interface ClientWrite extends Command {}
 
-    /**
-     * Whether any member may propose and retry a command of this kind. Only the leader proposes a
-     * command of another kind, and only once: its duplicate stops a leader of 0.5.0 or earlier.
-     */
-    public boolean isClientWrite() {
-      return switch (this) {
-        case CONDITIONAL, PUT, DELETE, TXN, COMPACT, LEASE_GRANT, LEASE_REVOKE -> true;
-        case LEASE_EXPIRE,
-            LEASE_CHECKPOINT,
-            LEASE_RENEW,
-            LEASE_TICK,
-            BEGIN_MEMBER_CHANGE,
-            SETTLE_MEMBER_CHANGE ->
-            false;
-      };
-    }
-  }
-
-  Kind kind();
+  /** A command that only the leader proposes, and only once. */
+  sealed interface LeaderCommand extends Command {}
 
   /**
    * A command without effect. The log has no code for such a command. An empty transaction is a
-   * {@linkplain Kind#isClientWrite client's write}, so the no-op may be retried on a leader of any
-   * release.
+   * {@link ClientWrite}, so the no-op may be retried.
    */
   static Command noOp() {
     return new Txn(TxnRequest.when(), Integer.MAX_VALUE, 0);
@@ -81,21 +46,16 @@ public sealed interface Command {
    * @param condition checked first
    * @param write a put, delete, transaction, compaction, lease grant or revocation
    */
-  record Conditional(WriteCondition condition, Command write) implements Command {
+  record Conditional(WriteCondition condition, Command write) implements ClientWrite {
     public Conditional {
       require(
-          write.kind().isClientWrite() && write.kind() != Kind.CONDITIONAL,
+          write instanceof ClientWrite && !(write instanceof Conditional),
           "only a client's write can be conditional");
     }
 
     @Override
     public Command unconditional() {
       return write;
-    }
-
-    @Override
-    public Kind kind() {
-      return Kind.CONDITIONAL;
     }
   }
 
@@ -105,14 +65,9 @@ public sealed interface Command {
    * @param op the operation
    * @param quotaBytes the quota to enforce; 0 for none
    */
-  record Put(Op.Put op, long quotaBytes) implements Command {
+  record Put(Op.Put op, long quotaBytes) implements ClientWrite {
     public Put {
       requireQuota(quotaBytes);
-    }
-
-    @Override
-    public Kind kind() {
-      return Kind.PUT;
     }
   }
 
@@ -122,14 +77,9 @@ public sealed interface Command {
    * @param op the operation
    * @param responseBytesMax the size limit of the deleted entries, if they are requested; positive
    */
-  record Delete(Op.Delete op, long responseBytesMax) implements Command {
+  record Delete(Op.Delete op, long responseBytesMax) implements ClientWrite {
     public Delete {
       require(responseBytesMax > 0, "responseBytesMax must be positive");
-    }
-
-    @Override
-    public Kind kind() {
-      return Kind.DELETE;
     }
   }
 
@@ -140,15 +90,10 @@ public sealed interface Command {
    * @param responseBytesMax the response size limit; positive
    * @param quotaBytes the quota to enforce; 0 for none
    */
-  record Txn(TxnRequest request, long responseBytesMax, long quotaBytes) implements Command {
+  record Txn(TxnRequest request, long responseBytesMax, long quotaBytes) implements ClientWrite {
     public Txn {
       requireQuota(quotaBytes);
       require(responseBytesMax > 0, "responseBytesMax must be positive");
-    }
-
-    @Override
-    public Kind kind() {
-      return Kind.TXN;
     }
   }
 
@@ -157,14 +102,9 @@ public sealed interface Command {
    *
    * @param revision not negative
    */
-  record Compact(long revision) implements Command {
+  record Compact(long revision) implements ClientWrite {
     public Compact {
       require(revision >= 0, "the compact revision must not be negative");
-    }
-
-    @Override
-    public Kind kind() {
-      return Kind.COMPACT;
     }
   }
 
@@ -178,7 +118,7 @@ public sealed interface Command {
    *     the start. Since format 5
    */
   record LeaseGrant(LeaseId id, long ttlMillis, long quotaBytes, boolean isOfSession)
-      implements Command {
+      implements ClientWrite {
     public LeaseGrant {
       requireQuota(quotaBytes);
       require(!id.isNone(), "the lease ID must not be NONE");
@@ -187,11 +127,6 @@ public sealed interface Command {
 
     public LeaseGrant(LeaseId id, long ttlMillis, long quotaBytes) {
       this(id, ttlMillis, quotaBytes, false);
-    }
-
-    @Override
-    public Kind kind() {
-      return Kind.LEASE_GRANT;
     }
   }
 
@@ -202,7 +137,7 @@ public sealed interface Command {
    * @param within the range that must contain all keys attached to the lease when the command is
    *     applied
    */
-  record LeaseRevoke(LeaseId id, KeyRange within) implements Command {
+  record LeaseRevoke(LeaseId id, KeyRange within) implements ClientWrite {
     public LeaseRevoke {
       require(!id.isNone(), "the lease ID must not be NONE");
     }
@@ -210,11 +145,6 @@ public sealed interface Command {
     /** Revokes the lease regardless of where its keys are. */
     public LeaseRevoke(LeaseId id) {
       this(id, KeyRange.all());
-    }
-
-    @Override
-    public Kind kind() {
-      return Kind.LEASE_REVOKE;
     }
   }
 
@@ -239,14 +169,9 @@ public sealed interface Command {
    *
    * @param leases each lease gets its own revision if it has keys
    */
-  record LeaseExpire(List<GrantedLease> leases) implements Command {
+  record LeaseExpire(List<GrantedLease> leases) implements LeaderCommand {
     public LeaseExpire {
       leases = List.copyOf(leases);
-    }
-
-    @Override
-    public Kind kind() {
-      return Kind.LEASE_EXPIRE;
     }
   }
 
@@ -258,14 +183,9 @@ public sealed interface Command {
    *
    * @param entries the leases and their remaining TTLs
    */
-  record LeaseCheckpoint(List<Remaining> entries) implements Command {
+  record LeaseCheckpoint(List<Remaining> entries) implements LeaderCommand {
     public LeaseCheckpoint {
       entries = List.copyOf(entries);
-    }
-
-    @Override
-    public Kind kind() {
-      return Kind.LEASE_CHECKPOINT;
     }
   }
 
@@ -290,15 +210,10 @@ public sealed interface Command {
    * @param mayTrack whether the leader has the memory to track the leases, which spares further
    *     writes
    */
-  record LeaseRenew(List<LeaseId> ids, long dueNanos, boolean mayTrack) implements Command {
+  record LeaseRenew(List<LeaseId> ids, long dueNanos, boolean mayTrack) implements LeaderCommand {
     public LeaseRenew {
       ids = List.copyOf(ids);
       require(!ids.contains(LeaseId.NONE), "the lease ID must not be NONE");
-    }
-
-    @Override
-    public Kind kind() {
-      return Kind.LEASE_RENEW;
     }
   }
 
@@ -310,14 +225,9 @@ public sealed interface Command {
    * @param leasesMax how many leases the tick expires at most; positive
    * @param lookaheadMillis how far to search for the next deadline; positive
    */
-  record LeaseTick(long dueNanos, int leasesMax, long lookaheadMillis) implements Command {
+  record LeaseTick(long dueNanos, int leasesMax, long lookaheadMillis) implements LeaderCommand {
     public LeaseTick {
       require(leasesMax > 0 && lookaheadMillis > 0, "the bounds of a tick must be positive");
-    }
-
-    @Override
-    public Kind kind() {
-      return Kind.LEASE_TICK;
     }
   }
 
@@ -327,12 +237,7 @@ public sealed interface Command {
    * @param number the random number of the change
    * @param change what to change
    */
-  record BeginMemberChange(long number, MemberChange change) implements Command {
-    @Override
-    public Kind kind() {
-      return Kind.BEGIN_MEMBER_CHANGE;
-    }
-  }
+  record BeginMemberChange(long number, MemberChange change) implements LeaderCommand {}
 
   /**
    * Settles the pending membership change. Ignored if a different change is pending.
@@ -340,12 +245,7 @@ public sealed interface Command {
    * @param number the number of the change
    * @param done true if the change was completed, false if the change is rolled back
    */
-  record SettleMemberChange(long number, boolean done) implements Command {
-    @Override
-    public Kind kind() {
-      return Kind.SETTLE_MEMBER_CHANGE;
-    }
-  }
+  record SettleMemberChange(long number, boolean done) implements LeaderCommand {}
 
   private static void requireQuota(long quotaBytes) {
     require(quotaBytes >= 0, "the quota must not be negative");

@@ -8,26 +8,6 @@ import java.util.TreeMap;
 
 /** A change to the member table. */
 public sealed interface MemberChange {
-  /**
-   * One constant for each record, because Java 17 cannot switch over types. Decide about a change
-   * in a switch <em>expression</em> without {@code default}, which stops compiling when a kind is
-   * added.
-   */
-  enum Kind {
-    BOOTSTRAP,
-    ADD_LEARNER,
-    PROMOTE,
-    RENEW,
-    REMOVE,
-    DEMOTE,
-    FORGET,
-    HOLD,
-    MOVE,
-    RELOCATE
-  }
-
-  Kind kind();
-
   /** The affected member; for {@link Bootstrap}, the first one. */
   MemberId member();
 
@@ -61,11 +41,6 @@ public sealed interface MemberChange {
     }
 
     @Override
-    public Kind kind() {
-      return Kind.BOOTSTRAP;
-    }
-
-    @Override
     public MemberId member() {
       return members.get(0).id();
     }
@@ -85,11 +60,6 @@ public sealed interface MemberChange {
     }
 
     @Override
-    public Kind kind() {
-      return Kind.ADD_LEARNER;
-    }
-
-    @Override
     public MemberId member() {
       return id;
     }
@@ -101,11 +71,6 @@ public sealed interface MemberChange {
    * @param id its name
    */
   record Promote(MemberId id) implements MemberChange {
-    @Override
-    public Kind kind() {
-      return Kind.PROMOTE;
-    }
-
     @Override
     public MemberId member() {
       return id;
@@ -121,11 +86,6 @@ public sealed interface MemberChange {
    */
   record Renew(MemberId id, int incarnation) implements MemberChange {
     @Override
-    public Kind kind() {
-      return Kind.RENEW;
-    }
-
-    @Override
     public MemberId member() {
       return id;
     }
@@ -137,11 +97,6 @@ public sealed interface MemberChange {
    * @param id its name
    */
   record Remove(MemberId id) implements MemberChange {
-    @Override
-    public Kind kind() {
-      return Kind.REMOVE;
-    }
-
     @Override
     public MemberId member() {
       return id;
@@ -155,11 +110,6 @@ public sealed interface MemberChange {
    */
   record Demote(MemberId id) implements MemberChange {
     @Override
-    public Kind kind() {
-      return Kind.DEMOTE;
-    }
-
-    @Override
     public MemberId member() {
       return id;
     }
@@ -171,11 +121,6 @@ public sealed interface MemberChange {
    * @param id its name
    */
   record Forget(MemberId id) implements MemberChange {
-    @Override
-    public Kind kind() {
-      return Kind.FORGET;
-    }
-
     @Override
     public MemberId member() {
       return id;
@@ -190,11 +135,6 @@ public sealed interface MemberChange {
    */
   record Hold(MemberId by, boolean isHeld) implements MemberChange {
     @Override
-    public Kind kind() {
-      return Kind.HOLD;
-    }
-
-    @Override
     public MemberId member() {
       return by;
     }
@@ -207,11 +147,6 @@ public sealed interface MemberChange {
    * @param address its new address
    */
   record Move(MemberId id, String address) implements MemberChange {
-    @Override
-    public Kind kind() {
-      return Kind.MOVE;
-    }
-
     @Override
     public MemberId member() {
       return id;
@@ -231,11 +166,6 @@ public sealed interface MemberChange {
       if (addresses.isEmpty()) {
         throw new IllegalArgumentException("a relocation needs at least one address");
       }
-    }
-
-    @Override
-    public Kind kind() {
-      return Kind.RELOCATE;
     }
 
     @Override

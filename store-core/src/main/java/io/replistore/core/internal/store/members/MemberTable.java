@@ -10,6 +10,16 @@ import io.replistore.api.error.MembershipChangeInProgressException;
 import io.replistore.api.error.NotLearnerException;
 import io.replistore.api.error.QuorumAtRiskException;
 import io.replistore.core.internal.store.members.ClusterVersion.Feature;
+import io.replistore.core.internal.store.members.MemberChange.AddLearner;
+import io.replistore.core.internal.store.members.MemberChange.Bootstrap;
+import io.replistore.core.internal.store.members.MemberChange.Demote;
+import io.replistore.core.internal.store.members.MemberChange.Forget;
+import io.replistore.core.internal.store.members.MemberChange.Hold;
+import io.replistore.core.internal.store.members.MemberChange.Move;
+import io.replistore.core.internal.store.members.MemberChange.Promote;
+import io.replistore.core.internal.store.members.MemberChange.Relocate;
+import io.replistore.core.internal.store.members.MemberChange.Remove;
+import io.replistore.core.internal.store.members.MemberChange.Renew;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -186,28 +196,26 @@ public record MemberTable(
     if (isPending(number) || settled(number).isPresent()) {
       return this;
     }
-    return switch (change.kind()) {
-      case BOOTSTRAP ->
-          bootstrap((MemberChange.Bootstrap) change)
-              .map(bootstrapped -> bootstrapped.over(number, true))
-              .orElse(this);
-      case HOLD -> held((MemberChange.Hold) change).over(number, true);
-      case MOVE, RELOCATE -> {
+    return switch (change) {
+      case Bootstrap bootstrap ->
+          bootstrap(bootstrap).map(bootstrapped -> bootstrapped.over(number, true)).orElse(this);
+      case Hold hold -> held(hold).over(number, true);
+      case Move _, Relocate _ -> {
         check(change);
         yield with(relocated(addressesIn(change)), removed).over(number, true);
       }
-      case ADD_LEARNER -> {
+      case AddLearner add -> {
         check(change);
-        yield with(plus((MemberChange.AddLearner) change), removed).withPending(number, change);
+        yield with(plus(add), removed).withPending(number, change);
       }
-      case PROMOTE, RENEW, REMOVE, DEMOTE, FORGET -> {
+      case Promote _, Renew _, Remove _, Demote _, Forget _ -> {
         check(change);
         yield withPending(number, change);
       }
     };
   }
 
-  private MemberTable held(MemberChange.Hold hold) {
+  private MemberTable held(Hold hold) {
     Optional<MemberId> by =
         Optional.of(hold.by()).filter(id -> hold.isHeld() && version.supports(Feature.AUTOPILOT));
     return new MemberTable(members, removed, pending, settled, clusterId, by, replaced, version);
@@ -219,7 +227,7 @@ public record MemberTable(
   }
 
   /** The table after {@code bootstrap}; empty if that changes nothing. */
-  private Optional<MemberTable> bootstrap(MemberChange.Bootstrap bootstrap) {
+  private Optional<MemberTable> bootstrap(Bootstrap bootstrap) {
     if (!isEmpty() && !version.isBefore(bootstrap.version())) {
       return Optional.empty();
     }
@@ -232,7 +240,7 @@ public record MemberTable(
 
   /** Throws if {@code change} cannot begin in this state. */
   public void check(MemberChange change) {
-    if (change instanceof MemberChange.Hold) {
+    if (change instanceof Hold) {
       return;
     }
     if (pending.isPresent()) {
@@ -241,7 +249,7 @@ public record MemberTable(
     if (removed.contains(change.member())) {
       throw new MemberRemovedException(change.member());
     }
-    if (change instanceof MemberChange.AddLearner add) {
+    if (change instanceof AddLearner add) {
       checkFree(add.id(), add.address());
       long learners = members.stream().filter(member -> !member.voter()).count();
       int max =
@@ -258,9 +266,9 @@ public record MemberTable(
     if (!moved.isEmpty()) {
       MemberTable after = with(relocated(moved), removed);
       moved.forEach(after::checkAddress);
-    } else if (change instanceof MemberChange.Promote && entry.voter()) {
+    } else if (change instanceof Promote && entry.voter()) {
       throw new NotLearnerException(entry.id());
-    } else if (change instanceof MemberChange.Renew renew && !isChange(renew, entry)) {
+    } else if (change instanceof Renew renew && !isChange(renew, entry)) {
       throw new MemberExistsException(entry.toMember());
     } else if (needsAnotherVoter(change) && isLastVoter(entry)) {
       throw new QuorumAtRiskException(1, Set.of(), Set.of());
@@ -268,9 +276,9 @@ public record MemberTable(
   }
 
   private static boolean needsAnotherVoter(MemberChange change) {
-    return switch (change.kind()) {
-      case BOOTSTRAP, RENEW, REMOVE, DEMOTE, FORGET -> true;
-      case ADD_LEARNER, PROMOTE, HOLD, MOVE, RELOCATE -> false;
+    return switch (change) {
+      case Bootstrap _, Renew _, Remove _, Demote _, Forget _ -> true;
+      case AddLearner _, Promote _, Hold _, Move _, Relocate _ -> false;
     };
   }
 
@@ -291,7 +299,7 @@ public record MemberTable(
     }
   }
 
-  private boolean isChange(MemberChange.Renew renew, MemberEntry entry) {
+  private boolean isChange(Renew renew, MemberEntry entry) {
     Incarnation next = new Incarnation(renew.id(), renew.incarnation());
     return !next.equals(entry.present()) && !replaced.contains(next);
   }
@@ -304,7 +312,7 @@ public record MemberTable(
     return entry.voter() && members.stream().filter(MemberEntry::voter).count() == 1;
   }
 
-  private List<MemberEntry> plus(MemberChange.AddLearner add) {
+  private List<MemberEntry> plus(AddLearner add) {
     List<MemberEntry> more = new ArrayList<>(members);
     more.add(new MemberEntry(add.id(), add.address(), false, add.incarnation(), false));
     return more;
@@ -322,10 +330,11 @@ public record MemberTable(
 
   /** The new addresses that {@code change} assigns; empty for other kinds of change. */
   private static Map<MemberId, String> addressesIn(MemberChange change) {
-    return switch (change.kind()) {
-      case RELOCATE -> ((MemberChange.Relocate) change).addresses();
-      case MOVE -> Map.of(change.member(), ((MemberChange.Move) change).address());
-      case BOOTSTRAP, ADD_LEARNER, PROMOTE, RENEW, REMOVE, DEMOTE, FORGET, HOLD -> Map.of();
+    return switch (change) {
+      case Relocate relocate -> relocate.addresses();
+      case Move move -> Map.of(change.member(), move.address());
+      case Bootstrap _, AddLearner _, Promote _, Renew _, Remove _, Demote _, Forget _, Hold _ ->
+          Map.of();
     };
   }
 
@@ -357,28 +366,37 @@ public record MemberTable(
 
   private MemberTable completed(MemberChange change) {
     MemberId id = change.member();
-    return switch (change.kind()) {
-      case PROMOTE -> with(replacing(require(id).withVote(true)), removed);
-      case DEMOTE -> with(replacing(require(id).withVote(false)), removed);
-      case FORGET -> with(without(id), removed);
-      case RENEW -> renewed((MemberChange.Renew) change);
-      case REMOVE -> {
+    return switch (change) {
+      case Promote _ -> with(replacing(require(id).withVote(true)), removed);
+      case Demote _ -> with(replacing(require(id).withVote(false)), removed);
+      case Forget _ -> with(without(id), removed);
+      case Renew renew -> renewed(renew);
+      case Remove _ -> {
         Set<MemberId> more = new TreeSet<>(removed);
         more.add(id);
         yield with(without(id), more);
       }
-      case BOOTSTRAP, ADD_LEARNER, HOLD, MOVE, RELOCATE -> this;
+      case Bootstrap _, AddLearner _, Hold _, Move _, Relocate _ -> this;
     };
   }
 
   private MemberTable rolledBack(MemberChange change) {
-    return switch (change.kind()) {
-      case ADD_LEARNER -> with(without(change.member()), removed);
-      case BOOTSTRAP, PROMOTE, RENEW, REMOVE, DEMOTE, FORGET, HOLD, MOVE, RELOCATE -> this;
+    return switch (change) {
+      case AddLearner _ -> with(without(change.member()), removed);
+      case Bootstrap _,
+          Promote _,
+          Renew _,
+          Remove _,
+          Demote _,
+          Forget _,
+          Hold _,
+          Move _,
+          Relocate _ ->
+          this;
     };
   }
 
-  private MemberTable renewed(MemberChange.Renew renew) {
+  private MemberTable renewed(Renew renew) {
     MemberEntry before = require(renew.id());
     List<Incarnation> known = newest(replaced, before.present(), REPLACED_MAX);
     return new MemberTable(

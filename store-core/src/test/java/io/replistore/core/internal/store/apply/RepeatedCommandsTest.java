@@ -21,10 +21,11 @@ import io.replistore.core.internal.store.members.MemberEntry;
 import io.replistore.core.internal.store.storage.memory.InMemoryStorage;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Apply is total: no command stops a member by being in the log twice. */
 class RepeatedCommandsTest {
@@ -36,32 +37,27 @@ class RepeatedCommandsTest {
   private final OneMember oldLeader = filled();
   private final OneMember newLeader = filled();
 
-  /** A command of that kind that a {@link #filled} member accepts. */
-  private static Command sample(Command.Kind kind) {
+  /** A command of each type, which a {@link #filled} member accepts. */
+  static List<Command> samples() {
     Command.GrantedLease granted = new Command.GrantedLease(LEASE, 2);
     Op.Put put = new Op.Put(Bytes.utf8("a"), null, PutOptions.DEFAULT.withPrevious());
-    return switch (kind) {
-      case CONDITIONAL ->
-          new Command.Conditional(
-              new WriteCondition(List.of(Compare.version("a").isEqualTo(1)), List.of(), List.of()),
-              new Command.Put(put, 0));
-      case PUT -> new Command.Put(put, 0);
-      case DELETE ->
-          new Command.Delete(
-              new Op.Delete(KeyRange.all(), DeleteOptions.DEFAULT.withPrevious()), MIB);
-      case TXN -> new Command.Txn(TxnRequest.when().then(put, Op.range(KeyRange.all())), MIB, 0);
-      case COMPACT -> new Command.Compact(2);
-      case LEASE_GRANT -> new Command.LeaseGrant(LeaseId.of(6), 5_000, 0);
-      case LEASE_REVOKE -> new Command.LeaseRevoke(LEASE);
-      case LEASE_EXPIRE -> new Command.LeaseExpire(List.of(granted));
-      case LEASE_CHECKPOINT ->
-          new Command.LeaseCheckpoint(List.of(new Command.Remaining(granted, 1_000)));
-      case LEASE_RENEW -> new Command.LeaseRenew(List.of(LEASE), 0, true);
-      case LEASE_TICK -> new Command.LeaseTick(MINUTE_NANOS, 10, 1_000);
-      case BEGIN_MEMBER_CHANGE ->
-          new Command.BeginMemberChange(7, new MemberChange.AddLearner(MemberId.of("n"), "n:1"));
-      case SETTLE_MEMBER_CHANGE -> new Command.SettleMemberChange(7, true);
-    };
+    return List.of(
+        new Command.Conditional(
+            new WriteCondition(List.of(Compare.version("a").isEqualTo(1)), List.of(), List.of()),
+            new Command.Put(put, 0)),
+        new Command.Put(put, 0),
+        new Command.Delete(
+            new Op.Delete(KeyRange.all(), DeleteOptions.DEFAULT.withPrevious()), MIB),
+        new Command.Txn(TxnRequest.when().then(put, Op.range(KeyRange.all())), MIB, 0),
+        new Command.Compact(2),
+        new Command.LeaseGrant(LeaseId.of(6), 5_000, 0),
+        new Command.LeaseRevoke(LEASE),
+        new Command.LeaseExpire(List.of(granted)),
+        new Command.LeaseCheckpoint(List.of(new Command.Remaining(granted, 1_000))),
+        new Command.LeaseRenew(List.of(LEASE), 0, true),
+        new Command.LeaseTick(MINUTE_NANOS, 10, 1_000),
+        new Command.BeginMemberChange(7, new MemberChange.AddLearner(MemberId.of("n"), "n:1")),
+        new Command.SettleMemberChange(7, true));
   }
 
   private static OneMember filled() {
@@ -89,6 +85,19 @@ class RepeatedCommandsTest {
         .get(0);
   }
 
+  @Test
+  void samples_coverEveryCommand() {
+    assertThat(samples())
+        .<Class<?>>map(Command::getClass)
+        .hasSameElementsAs(records(Command.class).toList());
+  }
+
+  private static Stream<Class<?>> records(Class<?> type) {
+    return type.isRecord()
+        ? Stream.of(type)
+        : Stream.of(type.getPermittedSubclasses()).flatMap(RepeatedCommandsTest::records);
+  }
+
   @AfterEach
   void close() {
     oldLeader.close();
@@ -96,9 +105,8 @@ class RepeatedCommandsTest {
   }
 
   @ParameterizedTest
-  @EnumSource
-  void apply_duplicateInTheSameBatch_hasTheFirstOutcome(Command.Kind kind) {
-    Command command = sample(kind);
+  @MethodSource("samples")
+  void apply_duplicateInTheSameBatch_hasTheFirstOutcome(Command command) {
     OptionalLong time = OptionalLong.of(MINUTE_NANOS);
 
     List<Outcome> outcomes =
@@ -108,7 +116,6 @@ class RepeatedCommandsTest {
                 new LogEntry(5, 2, command, ID, true, time)));
     apply(newLeader, 2, command, ID, false);
 
-    assertThat(command.kind()).isEqualTo(kind);
     assertThat(outcomes.get(1))
         .isInstanceOf(Outcome.Done.class)
         .hasToString(outcomes.get(0).toString());
@@ -116,12 +123,12 @@ class RepeatedCommandsTest {
   }
 
   @ParameterizedTest
-  @EnumSource
-  void apply_duplicateAfterAChangeOfLeader_hasTheFirstOutcome(Command.Kind kind) {
-    Outcome first = apply(oldLeader, 2, sample(kind), ID, true);
-    apply(newLeader, 2, sample(kind), ID, false);
+  @MethodSource("samples")
+  void apply_duplicateAfterAChangeOfLeader_hasTheFirstOutcome(Command command) {
+    Outcome first = apply(oldLeader, 2, command, ID, true);
+    apply(newLeader, 2, command, ID, false);
 
-    Outcome second = apply(newLeader, 3, sample(kind), ID, true);
+    Outcome second = apply(newLeader, 3, command, ID, true);
 
     assertThat(second).isInstanceOf(Outcome.Done.class).hasToString(first.toString());
     assertSameState();
@@ -129,29 +136,29 @@ class RepeatedCommandsTest {
 
   /** A leader's own commands have no request ID, and its successor may propose them again. */
   @ParameterizedTest
-  @EnumSource
-  void apply_repeatedWithoutAnId_membersAgree(Command.Kind kind) {
+  @MethodSource("samples")
+  void apply_repeatedWithoutAnId_membersAgree(Command command) {
     for (long term = 2; term <= 3; term++) {
-      assertThat(apply(oldLeader, term, sample(kind), null, term == 2))
-          .hasSameClassAs(apply(newLeader, term, sample(kind), null, term == 3));
+      assertThat(apply(oldLeader, term, command, null, term == 2))
+          .hasSameClassAs(apply(newLeader, term, command, null, term == 3));
     }
 
     assertSameState();
   }
 
   @ParameterizedTest
-  @EnumSource
-  void apply_idOfAnotherCommand_changesNothing(Command.Kind kind) {
+  @MethodSource("samples")
+  void apply_idOfAnotherCommand_changesNothing(Command command) {
     Command rejected = new Command.Put(new Op.Put(Bytes.utf8("none"), null, PutOptions.DEFAULT), 0);
     RequestId rejectedId = new RequestId(9, 2, 0);
     for (OneMember member : List.of(oldLeader, newLeader)) {
       apply(member, 2, rejected, rejectedId, false);
-      apply(member, 2, sample(kind), ID, false);
+      apply(member, 2, command, ID, false);
     }
 
-    for (Command.Kind other : Command.Kind.values()) {
-      apply(newLeader, 3, sample(other), rejectedId, true);
-      apply(newLeader, 3, sample(other), ID, true);
+    for (Command other : samples()) {
+      apply(newLeader, 3, other, rejectedId, true);
+      apply(newLeader, 3, other, ID, true);
     }
 
     assertSameState();

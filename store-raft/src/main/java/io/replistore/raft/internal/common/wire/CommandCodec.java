@@ -107,68 +107,51 @@ public final class CommandCodec {
   }
 
   private static HessianWriter writeBody(HessianWriter out, Command command) {
-    return switch (command.kind()) {
-      case CONDITIONAL -> {
-        Command.Conditional conditional = (Command.Conditional) command;
-        OpCodec.writeCondition(out.putInt(CONDITIONAL), conditional.condition());
-        yield writeBody(out, conditional.write());
+    return switch (command) {
+      case Command.Conditional(var condition, var write) -> {
+        OpCodec.writeCondition(out.putInt(CONDITIONAL), condition);
+        yield writeBody(out, write);
       }
-      case PUT -> {
-        Command.Put put = (Command.Put) command;
+      case Command.Put put -> {
         OpCodec.writePut(out.putInt(PUT), put.op());
         yield out.putLong(put.quotaBytes());
       }
-      case DELETE -> {
-        Command.Delete delete = (Command.Delete) command;
+      case Command.Delete delete -> {
         OpCodec.writeDelete(out.putInt(DELETE), delete.op());
         yield out.putLong(delete.responseBytesMax());
       }
-      case TXN -> {
-        Command.Txn txn = (Command.Txn) command;
+      case Command.Txn txn -> {
         OpCodec.writeTxn(out.putInt(TXN), txn.request());
         yield out.putLong(txn.responseBytesMax()).putLong(txn.quotaBytes());
       }
-      case COMPACT -> out.putInt(COMPACT).putLong(((Command.Compact) command).revision());
-      case LEASE_GRANT -> {
-        Command.LeaseGrant grant = (Command.LeaseGrant) command;
+      case Command.Compact(long revision) -> out.putInt(COMPACT).putLong(revision);
+      case Command.LeaseGrant grant -> {
         out.putInt(grant.isOfSession() ? SESSION_GRANT : LEASE_GRANT);
         out.putLong(grant.id().value()).putLong(grant.ttlMillis());
         yield out.putLong(grant.quotaBytes());
       }
-      case LEASE_REVOKE -> {
-        Command.LeaseRevoke revoke = (Command.LeaseRevoke) command;
+      case Command.LeaseRevoke revoke -> {
         OpCodec.writeRange(out.putInt(LEASE_REVOKE).putLong(revoke.id().value()), revoke.within());
         yield out;
       }
-      case LEASE_EXPIRE -> {
-        Command.LeaseExpire expire = (Command.LeaseExpire) command;
+      case Command.LeaseExpire expire -> {
         out.putInt(LEASE_EXPIRE).putAll(expire.leases(), lease -> writeGranted(out, lease));
         yield out;
       }
-      case LEASE_CHECKPOINT -> {
-        Command.LeaseCheckpoint checkpoint = (Command.LeaseCheckpoint) command;
+      case Command.LeaseCheckpoint(var entries) -> {
         out.putInt(LEASE_CHECKPOINT);
-        out.putAll(
-            checkpoint.entries(), e -> writeGranted(out, e.lease()).putLong(e.remainingMillis()));
+        out.putAll(entries, e -> writeGranted(out, e.lease()).putLong(e.remainingMillis()));
         yield out;
       }
-      case LEASE_RENEW -> {
-        Command.LeaseRenew renew = (Command.LeaseRenew) command;
+      case Command.LeaseRenew renew -> {
         out.putInt(LEASE_RENEW).putAll(renew.ids(), id -> out.putLong(id.value()));
         yield out.putLong(renew.dueNanos()).putBoolean(renew.mayTrack());
       }
-      case LEASE_TICK -> {
-        Command.LeaseTick tick = (Command.LeaseTick) command;
-        yield out.putInt(LEASE_TICK)
-            .putLong(tick.dueNanos())
-            .putLong(tick.leasesMax())
-            .putLong(tick.lookaheadMillis());
-      }
-      case BEGIN_MEMBER_CHANGE -> writeBegin(out, (Command.BeginMemberChange) command);
-      case SETTLE_MEMBER_CHANGE -> {
-        Command.SettleMemberChange settle = (Command.SettleMemberChange) command;
-        yield out.putInt(SETTLE_MEMBER_CHANGE).putLong(settle.number()).putBoolean(settle.done());
-      }
+      case Command.LeaseTick(long dueNanos, int leasesMax, long lookaheadMillis) ->
+          out.putInt(LEASE_TICK).putLong(dueNanos).putLong(leasesMax).putLong(lookaheadMillis);
+      case Command.BeginMemberChange begin -> writeBegin(out, begin);
+      case Command.SettleMemberChange(long number, boolean done) ->
+          out.putInt(SETTLE_MEMBER_CHANGE).putLong(number).putBoolean(done);
     };
   }
 

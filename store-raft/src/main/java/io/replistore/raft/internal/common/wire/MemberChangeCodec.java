@@ -3,6 +3,16 @@ package io.replistore.raft.internal.common.wire;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.core.internal.store.members.Incarnation;
 import io.replistore.core.internal.store.members.MemberChange;
+import io.replistore.core.internal.store.members.MemberChange.AddLearner;
+import io.replistore.core.internal.store.members.MemberChange.Bootstrap;
+import io.replistore.core.internal.store.members.MemberChange.Demote;
+import io.replistore.core.internal.store.members.MemberChange.Forget;
+import io.replistore.core.internal.store.members.MemberChange.Hold;
+import io.replistore.core.internal.store.members.MemberChange.Move;
+import io.replistore.core.internal.store.members.MemberChange.Promote;
+import io.replistore.core.internal.store.members.MemberChange.Relocate;
+import io.replistore.core.internal.store.members.MemberChange.Remove;
+import io.replistore.core.internal.store.members.MemberChange.Renew;
 import io.replistore.core.internal.store.members.MemberEntry;
 import java.util.List;
 import java.util.SortedMap;
@@ -45,33 +55,30 @@ public final class MemberChangeCodec {
     Request request =
         HessianReader.decode(
             bytes, "change", FORMAT, in -> new Request(in.takeLong("number"), read(in)));
-    return switch (request.change().kind()) {
-      case ADD_LEARNER, PROMOTE, REMOVE, DEMOTE, FORGET, HOLD, MOVE -> request;
+    return switch (request.change()) {
+      case AddLearner _, Promote _, Remove _, Demote _, Forget _, Hold _, Move _ -> request;
       // These cannot be requested; only the leader initiates them.
-      case BOOTSTRAP, RELOCATE, RENEW -> throw HessianReader.malformed("change");
+      case Bootstrap _, Relocate _, Renew _ -> throw HessianReader.malformed("change");
     };
   }
 
   static HessianWriter write(HessianWriter out, MemberChange change) {
     String name = change.member().name();
-    return switch (change.kind()) {
-      case BOOTSTRAP -> writeBootstrap(out, (MemberChange.Bootstrap) change);
-      case RELOCATE -> writeRelocate(out, (MemberChange.Relocate) change);
-      case ADD_LEARNER -> writeAddLearner(out, (MemberChange.AddLearner) change);
-      case RENEW ->
-          out.putInt(RENEW).putString(name).putInt(((MemberChange.Renew) change).incarnation());
-      case PROMOTE -> out.putInt(PROMOTE).putString(name);
-      case REMOVE -> out.putInt(REMOVE).putString(name);
-      case DEMOTE -> out.putInt(DEMOTE).putString(name);
-      case FORGET -> out.putInt(FORGET).putString(name);
-      case HOLD ->
-          out.putInt(HOLD).putString(name).putBoolean(((MemberChange.Hold) change).isHeld());
-      case MOVE ->
-          out.putInt(MOVE).putString(name).putString(((MemberChange.Move) change).address());
+    return switch (change) {
+      case Bootstrap bootstrap -> writeBootstrap(out, bootstrap);
+      case Relocate relocate -> writeRelocate(out, relocate);
+      case AddLearner add -> writeAddLearner(out, add);
+      case Renew renew -> out.putInt(RENEW).putString(name).putInt(renew.incarnation());
+      case Promote _ -> out.putInt(PROMOTE).putString(name);
+      case Remove _ -> out.putInt(REMOVE).putString(name);
+      case Demote _ -> out.putInt(DEMOTE).putString(name);
+      case Forget _ -> out.putInt(FORGET).putString(name);
+      case Hold hold -> out.putInt(HOLD).putString(name).putBoolean(hold.isHeld());
+      case Move move -> out.putInt(MOVE).putString(name).putString(move.address());
     };
   }
 
-  private static HessianWriter writeBootstrap(HessianWriter out, MemberChange.Bootstrap bootstrap) {
+  private static HessianWriter writeBootstrap(HessianWriter out, Bootstrap bootstrap) {
     // Older releases know only the first form.
     if (bootstrap.clusterId() == 0) {
       out.putInt(BOOTSTRAP);
@@ -85,13 +92,13 @@ public final class MemberChangeCodec {
     return out;
   }
 
-  private static HessianWriter writeRelocate(HessianWriter out, MemberChange.Relocate relocate) {
+  private static HessianWriter writeRelocate(HessianWriter out, Relocate relocate) {
     out.putInt(RELOCATE).putInt(relocate.addresses().size());
     relocate.addresses().forEach((id, address) -> out.putId(id).putString(address));
     return out;
   }
 
-  private static HessianWriter writeAddLearner(HessianWriter out, MemberChange.AddLearner add) {
+  private static HessianWriter writeAddLearner(HessianWriter out, AddLearner add) {
     boolean isFirst = add.incarnation() == Incarnation.FIRST;
     out.putInt(isFirst ? ADD_LEARNER : ADD_INCARNATION);
     out.putString(add.id().name()).putString(add.address());
@@ -102,17 +109,16 @@ public final class MemberChangeCodec {
     return switch (in.takeInt("member change")) {
       case BOOTSTRAP -> readBootstrap(in, 0);
       case BOOTSTRAP_WITH_ID -> readBootstrap(in, readClusterId(in));
-      case ADD_LEARNER -> new MemberChange.AddLearner(in.takeId(), readAddress(in));
-      case ADD_INCARNATION ->
-          new MemberChange.AddLearner(in.takeId(), readAddress(in), readIncarnation(in));
-      case RENEW -> new MemberChange.Renew(in.takeId(), readIncarnation(in));
-      case PROMOTE -> new MemberChange.Promote(in.takeId());
-      case REMOVE -> new MemberChange.Remove(in.takeId());
-      case MOVE -> new MemberChange.Move(in.takeId(), readAddress(in));
+      case ADD_LEARNER -> new AddLearner(in.takeId(), readAddress(in));
+      case ADD_INCARNATION -> new AddLearner(in.takeId(), readAddress(in), readIncarnation(in));
+      case RENEW -> new Renew(in.takeId(), readIncarnation(in));
+      case PROMOTE -> new Promote(in.takeId());
+      case REMOVE -> new Remove(in.takeId());
+      case MOVE -> new Move(in.takeId(), readAddress(in));
       case RELOCATE -> readRelocate(in);
-      case DEMOTE -> new MemberChange.Demote(in.takeId());
-      case FORGET -> new MemberChange.Forget(in.takeId());
-      case HOLD -> new MemberChange.Hold(in.takeId(), in.takeBoolean("held"));
+      case DEMOTE -> new Demote(in.takeId());
+      case FORGET -> new Forget(in.takeId());
+      case HOLD -> new Hold(in.takeId(), in.takeBoolean("held"));
       default -> throw HessianReader.malformed("member change");
     };
   }
@@ -133,7 +139,7 @@ public final class MemberChangeCodec {
     return incarnation;
   }
 
-  private static MemberChange.Bootstrap readBootstrap(HessianReader in, long clusterId) {
+  private static Bootstrap readBootstrap(HessianReader in, long clusterId) {
     List<MemberEntry> members =
         in.takeList(
             "members",
@@ -141,16 +147,16 @@ public final class MemberChangeCodec {
     if (members.isEmpty()) {
       throw HessianReader.malformed("members");
     }
-    return new MemberChange.Bootstrap(members, clusterId);
+    return new Bootstrap(members, clusterId);
   }
 
-  private static MemberChange.Relocate readRelocate(HessianReader in) {
+  private static Relocate readRelocate(HessianReader in) {
     SortedMap<MemberId, String> addresses =
         new TreeMap<>(in.takeMap("members", in::takeId, () -> readAddress(in)));
     if (addresses.isEmpty()) {
       throw HessianReader.malformed("members");
     }
-    return new MemberChange.Relocate(addresses);
+    return new Relocate(addresses);
   }
 
   /** Reads and checks an address, because an invalid one would stay in the replicated table. */

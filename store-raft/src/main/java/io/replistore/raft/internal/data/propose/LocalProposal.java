@@ -128,7 +128,7 @@ final class LocalProposal extends PendingProposal {
    * A leader whose apply lags renews leases from its heap, so it must have applied a revocation.
    */
   private boolean mayEndEarly() {
-    return command.unconditional().kind() != Command.Kind.LEASE_REVOKE;
+    return !(command.unconditional() instanceof Command.LeaseRevoke);
   }
 
   /**

@@ -147,8 +147,9 @@ public final class RaftProposer implements Proposer {
     try {
       LocalProposal local =
           new LocalProposal(this, command, requestId, id != null, proposal.timeout());
-      if (!command.kind().isClientWrite()) {
-        throw new InternalErrorException(command.kind() + " must not be retried", null);
+      if (command instanceof Command.LeaderCommand) {
+        throw new InternalErrorException(
+            command.getClass().getSimpleName() + " must not be retried", null);
       }
       return begin(local, pendingMax);
     } catch (StoreException e) {

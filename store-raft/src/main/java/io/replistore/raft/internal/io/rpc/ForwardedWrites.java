@@ -102,19 +102,13 @@ public record ForwardedWrites(
   }
 
   private static boolean changesMembers(Command command) {
-    return switch (command.kind()) {
-      case BEGIN_MEMBER_CHANGE, SETTLE_MEMBER_CHANGE -> true;
-      case CONDITIONAL,
-          PUT,
-          DELETE,
-          TXN,
-          COMPACT,
-          LEASE_GRANT,
-          LEASE_REVOKE,
-          LEASE_EXPIRE,
-          LEASE_CHECKPOINT,
-          LEASE_RENEW,
-          LEASE_TICK ->
+    return switch (command) {
+      case Command.BeginMemberChange _, Command.SettleMemberChange _ -> true;
+      case Command.ClientWrite _,
+          Command.LeaseExpire _,
+          Command.LeaseCheckpoint _,
+          Command.LeaseRenew _,
+          Command.LeaseTick _ ->
           false;
     };
   }

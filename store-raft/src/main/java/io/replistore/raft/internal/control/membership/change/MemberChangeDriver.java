@@ -7,6 +7,16 @@ import io.replistore.core.internal.store.command.Command;
 import io.replistore.core.internal.store.members.ClusterVersion;
 import io.replistore.core.internal.store.members.Incarnation;
 import io.replistore.core.internal.store.members.MemberChange;
+import io.replistore.core.internal.store.members.MemberChange.AddLearner;
+import io.replistore.core.internal.store.members.MemberChange.Bootstrap;
+import io.replistore.core.internal.store.members.MemberChange.Demote;
+import io.replistore.core.internal.store.members.MemberChange.Forget;
+import io.replistore.core.internal.store.members.MemberChange.Hold;
+import io.replistore.core.internal.store.members.MemberChange.Move;
+import io.replistore.core.internal.store.members.MemberChange.Promote;
+import io.replistore.core.internal.store.members.MemberChange.Relocate;
+import io.replistore.core.internal.store.members.MemberChange.Remove;
+import io.replistore.core.internal.store.members.MemberChange.Renew;
 import io.replistore.core.internal.store.members.MemberEntry;
 import io.replistore.core.internal.store.members.MemberTable;
 import io.replistore.core.internal.store.members.MemberTable.Pending;
@@ -177,8 +187,7 @@ public final class MemberChangeDriver {
     if (!table.isEmpty() && id.getAsLong() == 0) {
       return CompletableFuture.completedFuture(Next.REST);
     }
-    MemberChange change =
-        new MemberChange.Bootstrap(founders, id.getAsLong(), allowedVersion.apply(table));
+    MemberChange change = new Bootstrap(founders, id.getAsLong(), allowedVersion.apply(table));
     return propose(new Command.BeginMemberChange(ChangeNumbers.ofLeader(), change), term);
   }
 
@@ -186,18 +195,13 @@ public final class MemberChangeDriver {
     MemberChange change = pending.change();
     MemberId id = change.member();
     Settler settler = done -> propose(new Command.SettleMemberChange(pending.number(), done), term);
-    return switch (change.kind()) {
-      case ADD_LEARNER ->
-          addLearner(
-              new Incarnation(id, ((MemberChange.AddLearner) change).incarnation()),
-              content,
-              settler);
-      case RENEW ->
-          renew(new Incarnation(id, ((MemberChange.Renew) change).incarnation()), content, settler);
-      case PROMOTE -> promote(members.incarnation(id), content, settler);
-      case DEMOTE -> demote(members.incarnation(id), content, settler);
-      case REMOVE, FORGET -> remove(id, content, settler);
-      case BOOTSTRAP, HOLD, MOVE, RELOCATE ->
+    return switch (change) {
+      case AddLearner add -> addLearner(new Incarnation(id, add.incarnation()), content, settler);
+      case Renew renew -> renew(new Incarnation(id, renew.incarnation()), content, settler);
+      case Promote _ -> promote(members.incarnation(id), content, settler);
+      case Demote _ -> demote(members.incarnation(id), content, settler);
+      case Remove _, Forget _ -> remove(id, content, settler);
+      case Bootstrap _, Hold _, Move _, Relocate _ ->
           throw new IllegalStateException("this kind of change cannot be pending: " + change);
     };
   }

@@ -20,6 +20,16 @@ import io.replistore.core.internal.store.command.Command;
 import io.replistore.core.internal.store.members.ClusterVersion.Feature;
 import io.replistore.core.internal.store.members.Incarnation;
 import io.replistore.core.internal.store.members.MemberChange;
+import io.replistore.core.internal.store.members.MemberChange.AddLearner;
+import io.replistore.core.internal.store.members.MemberChange.Bootstrap;
+import io.replistore.core.internal.store.members.MemberChange.Demote;
+import io.replistore.core.internal.store.members.MemberChange.Forget;
+import io.replistore.core.internal.store.members.MemberChange.Hold;
+import io.replistore.core.internal.store.members.MemberChange.Move;
+import io.replistore.core.internal.store.members.MemberChange.Promote;
+import io.replistore.core.internal.store.members.MemberChange.Relocate;
+import io.replistore.core.internal.store.members.MemberChange.Remove;
+import io.replistore.core.internal.store.members.MemberChange.Renew;
 import io.replistore.core.internal.store.members.MemberEntry;
 import io.replistore.core.internal.store.members.MemberTable;
 import io.replistore.core.internal.store.members.MemberTable.Pending;
@@ -109,7 +119,7 @@ public final class MembershipLeader {
    * Admits an instance. If an unreachable member had its address, that member is no longer there
    * but may be elsewhere, so it only loses the address and keeps its vote.
    */
-  public CompletableFuture<MemberTable> admit(MemberChange.AddLearner add) {
+  public CompletableFuture<MemberTable> admit(AddLearner add) {
     return members.table().members().stream()
         .filter(member -> member.address().equals(add.address()))
         .map(MemberEntry::id)
@@ -121,14 +131,14 @@ public final class MembershipLeader {
   /**
    * Does nothing if {@code before} responds or {@code add} does not; {@code add} is then rejected.
    */
-  private CompletableFuture<?> releaseAddress(MemberId before, MemberChange.AddLearner add) {
+  private CompletableFuture<?> releaseAddress(MemberId before, AddLearner add) {
     CompletableFuture<Boolean> isSilent =
         prober.poll(before, prober.timeout()).thenApply(Optional::isEmpty);
     return isAt(add.id(), add.address(), prober.timeout())
         .thenCombine(isSilent, Boolean::logicalAnd)
         .thenCompose(isGone ->
             isGone
-                ? change(new MemberChange.Move(before, MemberAddresses.nowhere(before)))
+                ? change(new Move(before, MemberAddresses.nowhere(before)))
                 : CompletableFuture.completedFuture(members.table()));
   }
 
@@ -229,22 +239,21 @@ public final class MembershipLeader {
   /** Queries a new member's incarnation. A member that is not running yet is renewed later. */
   private CompletableFuture<MemberChange> complete(
       MemberTable table, MemberChange change, Duration responseTimeout) {
-    if (!(change instanceof MemberChange.AddLearner add)
-        || !table.version().supports(Feature.INCARNATIONS)) {
+    if (!(change instanceof AddLearner add) || !table.version().supports(Feature.INCARNATIONS)) {
       return CompletableFuture.completedFuture(change);
     }
     return isAt(add.id(), add.address(), responseTimeout)
         .thenCompose(
             isThere -> isThere ? CompletableFuture.completedFuture(null) : checkNotElsewhere(add))
         .thenApply(checked -> prober.known().get(add.id()).incarnation().orElse(Incarnation.FIRST))
-        .thenApply(known -> new MemberChange.AddLearner(add.id(), add.address(), known));
+        .thenApply(known -> new AddLearner(add.id(), add.address(), known));
   }
 
   /**
    * Fails if an instance with that name is waiting at another address. It is not the intended one,
    * but may be a forgotten member that is still running, which would be found there and rejoin.
    */
-  private CompletableFuture<?> checkNotElsewhere(MemberChange.AddLearner add) {
+  private CompletableFuture<?> checkNotElsewhere(AddLearner add) {
     Optional<String> other =
         prober.known().table().newcomers(members.table()).stream()
             .filter(one -> one.member().equals(add.id()) && !one.address().equals(add.address()))
@@ -270,17 +279,17 @@ public final class MembershipLeader {
     } catch (StoreException e) {
       return CompletableFuture.failedFuture(e);
     }
-    if (change instanceof MemberChange.Promote promote) {
+    if (change instanceof Promote promote) {
       return checkReady(promote.id(), responseTimeout)
           .thenCompose(ready -> checkQuorum(promote.id(), true, responseTimeout));
     }
-    if (change instanceof MemberChange.Renew && members.voters().contains(change.member())) {
+    if (change instanceof Renew && members.voters().contains(change.member())) {
       return checkQuorumWithout(change.member(), responseTimeout);
     }
     boolean needsAutopilot =
-        switch (change.kind()) {
-          case DEMOTE, FORGET, HOLD -> true;
-          case BOOTSTRAP, ADD_LEARNER, PROMOTE, RENEW, REMOVE, MOVE, RELOCATE -> false;
+        switch (change) {
+          case Demote _, Forget _, Hold _ -> true;
+          case Bootstrap _, AddLearner _, Promote _, Renew _, Remove _, Move _, Relocate _ -> false;
         };
     if (needsAutopilot && !table.version().supports(Feature.AUTOPILOT)) {
       return CompletableFuture.failedFuture(
@@ -293,9 +302,9 @@ public final class MembershipLeader {
   }
 
   private boolean takesVote(MemberChange change) {
-    return switch (change.kind()) {
-      case DEMOTE, FORGET, REMOVE -> members.voters().contains(change.member());
-      case BOOTSTRAP, ADD_LEARNER, PROMOTE, RENEW, HOLD, MOVE, RELOCATE -> false;
+    return switch (change) {
+      case Demote _, Forget _, Remove _ -> members.voters().contains(change.member());
+      case Bootstrap _, AddLearner _, Promote _, Renew _, Hold _, Move _, Relocate _ -> false;
     };
   }
 
@@ -359,7 +368,7 @@ public final class MembershipLeader {
 
   private CompletableFuture<MemberTable> whenSettled(Request request, Duration timeout) {
     CompletableFuture<MemberTable> settled = awaitSettled(request, timeout);
-    if (!(request.change() instanceof MemberChange.Promote promote)) {
+    if (!(request.change() instanceof Promote promote)) {
       return settled;
     }
     Deadline deadline = clock.deadline(timeout.dividedBy(2));

@@ -10,6 +10,16 @@ import io.replistore.api.error.StoreException;
 import io.replistore.core.internal.common.health.MemberState;
 import io.replistore.core.internal.common.util.Futures;
 import io.replistore.core.internal.store.members.MemberChange;
+import io.replistore.core.internal.store.members.MemberChange.AddLearner;
+import io.replistore.core.internal.store.members.MemberChange.Bootstrap;
+import io.replistore.core.internal.store.members.MemberChange.Demote;
+import io.replistore.core.internal.store.members.MemberChange.Forget;
+import io.replistore.core.internal.store.members.MemberChange.Hold;
+import io.replistore.core.internal.store.members.MemberChange.Move;
+import io.replistore.core.internal.store.members.MemberChange.Promote;
+import io.replistore.core.internal.store.members.MemberChange.Relocate;
+import io.replistore.core.internal.store.members.MemberChange.Remove;
+import io.replistore.core.internal.store.members.MemberChange.Renew;
 import io.replistore.core.internal.store.members.MemberEntry;
 import io.replistore.core.internal.store.members.MemberTable;
 import io.replistore.raft.RaftStoreConfig;
@@ -268,21 +278,18 @@ public final class MembershipController {
     }
     long term = status.term();
     Retries.begin(
-        () ->
-            change instanceof MemberChange.AddLearner add
-                ? leader.admit(add)
-                : leader.change(change),
+        () -> change instanceof AddLearner add ? leader.admit(add) : leader.change(change),
         (table, error) ->
             loop.execute(() -> end(step, term, error == null ? null : Futures.cause(error))));
   }
 
   private static Action actionOf(MemberChange change) {
-    return switch (change.kind()) {
-      case ADD_LEARNER -> Action.ADD_LEARNER;
-      case PROMOTE -> Action.PROMOTE;
-      case DEMOTE -> Action.DEMOTE;
-      case FORGET -> Action.FORGET;
-      case BOOTSTRAP, RENEW, REMOVE, HOLD, MOVE, RELOCATE ->
+    return switch (change) {
+      case AddLearner _ -> Action.ADD_LEARNER;
+      case Promote _ -> Action.PROMOTE;
+      case Demote _ -> Action.DEMOTE;
+      case Forget _ -> Action.FORGET;
+      case Bootstrap _, Renew _, Remove _, Hold _, Move _, Relocate _ ->
           throw new IllegalStateException("autopilot does not plan this change: " + change);
     };
   }
@@ -305,7 +312,7 @@ public final class MembershipController {
             .map(StoreException::describe);
     if (step.rule() == Rule.AUTOPILOT) {
       status = status.ended(error == null, rejection);
-      if (rejection.isPresent() && change instanceof MemberChange.AddLearner) {
+      if (rejection.isPresent() && change instanceof AddLearner) {
         known.dropAnnouncement(change.member());
       }
     } else if (rejection.isPresent()
