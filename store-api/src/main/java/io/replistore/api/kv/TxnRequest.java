@@ -46,8 +46,11 @@ public record TxnRequest(List<Compare> compares, List<Op> success, List<Op> fail
   private static boolean onlyRead(List<Op> ops) {
     return ops.stream()
         .allMatch(op ->
-            op instanceof Op.Range
-                || (op instanceof Op.Nested nested && nested.request().onlyReads()));
+            switch (op) {
+              case Op.Range _ -> true;
+              case Op.Nested nested -> nested.request().onlyReads();
+              case Op.Put _, Op.Delete _ -> false;
+            });
   }
 
   /** Returns a copy with {@code ops} as the success branch. */

@@ -26,16 +26,11 @@ public interface WatchHandler extends WatchListener {
 
   @Override
   default void onSignal(WatchSignal signal) {
-    if (signal instanceof WatchSignal.Events events) {
-      onEvents(events);
-    } else if (signal instanceof WatchSignal.Progress progress) {
-      onProgress(progress);
-    } else if (signal instanceof WatchSignal.Compacted compacted) {
-      onCompacted(compacted);
-    } else if (signal instanceof WatchSignal.Closed closed) {
-      onClosed(closed);
-    } else {
-      throw new IllegalStateException("unknown signal");
+    switch (signal) {
+      case WatchSignal.Events events -> onEvents(events);
+      case WatchSignal.Progress progress -> onProgress(progress);
+      case WatchSignal.Compacted compacted -> onCompacted(compacted);
+      case WatchSignal.Closed closed -> onClosed(closed);
     }
   }
 }

@@ -71,15 +71,14 @@ final class WriteFaults {
   }
 
   private static Stream<KeyRange> written(Op op) {
-    if (op instanceof Op.Put put) {
-      return Stream.of(KeyRange.single(put.key()));
-    }
-    if (op instanceof Op.Nested nested) {
-      return Stream.of(nested.request().success(), nested.request().failure())
-          .flatMap(List::stream)
-          .flatMap(WriteFaults::written);
-    }
-    return op instanceof Op.Delete delete ? Stream.of(delete.range()) : Stream.empty();
+    return switch (op) {
+      case Op.Put put -> Stream.of(KeyRange.single(put.key()));
+      case Op.Delete delete -> Stream.of(delete.range());
+      case Op.Nested(var txn) ->
+          Stream.concat(txn.success().stream(), txn.failure().stream())
+              .flatMap(WriteFaults::written);
+      case Op.Range _ -> Stream.empty();
+    };
   }
 
   /** Removes the faults that no write has matched, and returns their keys. */

@@ -61,13 +61,13 @@ public final class BlockingCalls {
 
   /** Returns the result of a write, or throws its rejection. */
   public static <T extends Result> T result(Outcome outcome, Class<T> type) {
-    if (outcome instanceof Outcome.Done done) {
-      return type.cast(done.result());
-    }
-    if (outcome instanceof Outcome.Rejected rejected) {
-      throw Rethrown.here(rejected.reason());
-    }
-    throw new IllegalStateException("unknown outcome");
+    return switch (outcome) {
+      case Outcome.Done(var result) -> type.cast(result);
+      case Outcome.Rejected(var reason) -> throw Rethrown.here(reason);
+      case Outcome.ResponseLost _, Outcome.Forgotten _ ->
+          throw new IllegalStateException(
+              "the proposer must turn this outcome into an exception: " + outcome);
+    };
   }
 
   /**

@@ -153,21 +153,16 @@ public final class RequestValidator {
   }
 
   private long opBytes(Op op) {
-    if (op instanceof Op.Put put) {
-      checkKey(put.key());
-      put.options().ttl().ifPresent(this::leaseTtlMillis);
-      return OP_OVERHEAD_BYTES + put.key().length() + valueBytes(put.key(), put.value());
-    }
-    if (op instanceof Op.Range range) {
-      return rangeBytes(range.range());
-    }
-    if (op instanceof Op.Delete delete) {
-      return rangeBytes(delete.range());
-    }
-    if (op instanceof Op.Nested) {
-      return OP_OVERHEAD_BYTES;
-    }
-    throw new IllegalStateException("unknown operation");
+    return switch (op) {
+      case Op.Put put -> {
+        checkKey(put.key());
+        put.options().ttl().ifPresent(this::leaseTtlMillis);
+        yield OP_OVERHEAD_BYTES + put.key().length() + valueBytes(put.key(), put.value());
+      }
+      case Op.Range range -> rangeBytes(range.range());
+      case Op.Delete delete -> rangeBytes(delete.range());
+      case Op.Nested _ -> OP_OVERHEAD_BYTES;
+    };
   }
 
   private long rangeBytes(KeyRange range) {

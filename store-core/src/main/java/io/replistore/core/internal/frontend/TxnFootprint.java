@@ -43,13 +43,12 @@ final class TxnFootprint {
   private static TxnFootprint of(List<Op> ops) {
     TxnFootprint all = new TxnFootprint();
     for (Op op : ops) {
-      if (op instanceof Op.Put put) {
-        all.put(put.key());
-      } else if (op instanceof Op.Delete delete) {
-        all.delete(delete.range());
-      } else if (op instanceof Op.Nested nested) {
-        TxnRequest request = nested.request();
-        all = all.and(of(request.success()).or(of(request.failure())));
+      switch (op) {
+        case Op.Put put -> all.put(put.key());
+        case Op.Delete delete -> all.delete(delete.range());
+        case Op.Nested(var request) ->
+            all = all.and(of(request.success()).or(of(request.failure())));
+        case Op.Range _ -> {}
       }
     }
     return all;

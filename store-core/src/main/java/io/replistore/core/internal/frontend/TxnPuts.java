@@ -20,12 +20,12 @@ public final class TxnPuts {
 
   private static Optional<Duration> firstTtl(List<Op> ops) {
     for (Op op : ops) {
-      Optional<Duration> ttl = Optional.empty();
-      if (op instanceof Op.Put put) {
-        ttl = put.options().ttl();
-      } else if (op instanceof Op.Nested nested) {
-        ttl = firstTtl(nested.request());
-      }
+      Optional<Duration> ttl =
+          switch (op) {
+            case Op.Put put -> put.options().ttl();
+            case Op.Nested nested -> firstTtl(nested.request());
+            case Op.Range _, Op.Delete _ -> Optional.empty();
+          };
       if (ttl.isPresent()) {
         return ttl;
       }
@@ -35,22 +35,22 @@ public final class TxnPuts {
 
   public static Stream<Op.Put> all(TxnRequest request) {
     return Stream.concat(request.success().stream(), request.failure().stream())
-        .flatMap(op -> {
-          if (op instanceof Op.Nested nested) {
-            return all(nested.request());
-          }
-          return op instanceof Op.Put put ? Stream.of(put) : Stream.empty();
-        });
+        .flatMap(op ->
+            switch (op) {
+              case Op.Put put -> Stream.of(put);
+              case Op.Nested nested -> all(nested.request());
+              case Op.Range _, Op.Delete _ -> Stream.empty();
+            });
   }
 
   public static TxnRequest map(TxnRequest request, UnaryOperator<PutOptions> change) {
     UnaryOperator<Op> ofOp =
-        op -> {
-          if (op instanceof Op.Nested nested) {
-            return new Op.Nested(map(nested.request(), change));
-          }
-          return op instanceof Op.Put put ? map(put, change) : op;
-        };
+        op ->
+            switch (op) {
+              case Op.Put put -> map(put, change);
+              case Op.Nested nested -> new Op.Nested(map(nested.request(), change));
+              case Op.Range _, Op.Delete _ -> op;
+            };
     return new TxnRequest(
         request.compares(),
         request.success().stream().map(ofOp).toList(),

@@ -24,12 +24,14 @@ public final class TxnReads {
   private static long highest(List<Op> ops) {
     long highest = 0;
     for (Op op : ops) {
-      if (op instanceof Op.Range read) {
-        Revision required = read.options().read().notOlderThan().orElse(Revision.ZERO);
-        highest = Math.max(highest, required.value());
-      } else if (op instanceof Op.Nested nested) {
-        highest = Math.max(highest, highest(nested.request()));
-      }
+      long required =
+          switch (op) {
+            case Op.Range read ->
+                read.options().read().notOlderThan().orElse(Revision.ZERO).value();
+            case Op.Nested nested -> highest(nested.request());
+            case Op.Put _, Op.Delete _ -> 0;
+          };
+      highest = Math.max(highest, required);
     }
     return highest;
   }

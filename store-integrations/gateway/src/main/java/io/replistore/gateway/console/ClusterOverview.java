@@ -94,18 +94,14 @@ public record ClusterOverview(
   }
 
   private static String reason(LeaderAbsence absence) {
-    if (absence instanceof LeaderAbsence.NoQuorum missing) {
-      return "Quorum lost: " + missing.quorum() + " voters must be able to reach each other";
-    }
-    if (absence instanceof LeaderAbsence.Electing) {
-      return "An election is in progress";
-    }
-    if (absence instanceof LeaderAbsence.NotAdded) {
-      return "This member is waiting to be added to the cluster";
-    }
-    return absence instanceof LeaderAbsence.Removed
-        ? "This member was removed from the cluster"
-        : "This member has stopped after a failure";
+    return switch (absence) {
+      case LeaderAbsence.NoQuorum missing ->
+          "Quorum lost: " + missing.quorum() + " voters must be able to reach each other";
+      case LeaderAbsence.Electing _ -> "An election is in progress";
+      case LeaderAbsence.NotAdded _ -> "This member is waiting to be added to the cluster";
+      case LeaderAbsence.Removed _ -> "This member was removed from the cluster";
+      case LeaderAbsence.Stopped _ -> "This member has stopped after a failure";
+    };
   }
 
   private static MemberState member(MemberHealth health) {

@@ -66,15 +66,17 @@ public final class GrpcServices {
 
   private <Q extends Message, A extends Message> void add(
       ServerServiceDefinition.Builder service, Call<Q, A> call) {
-    if (call instanceof Call.Single<Q, A> write && ExactlyOnce.supports(call)) {
-      service.addMethod(RequestParser.in(call.method()), single(ExactlyOnce.withTickets(write)));
-      service.addMethod(
-          RequestParser.in(ExactlyOnce.alias(call.method())),
-          single(ExactlyOnce.identified(write)));
-    } else if (call instanceof Call.Single<Q, A> single) {
-      service.addMethod(RequestParser.in(call.method()), single(single));
-    } else if (call instanceof Call.Streamed<Q, A> streamed) {
-      service.addMethod(RequestParser.in(call.method()), streamed(streamed));
+    switch (call) {
+      case Call.Single<Q, A> write when ExactlyOnce.supports(call) -> {
+        service.addMethod(RequestParser.in(call.method()), single(ExactlyOnce.withTickets(write)));
+        service.addMethod(
+            RequestParser.in(ExactlyOnce.alias(call.method())),
+            single(ExactlyOnce.identified(write)));
+      }
+      case Call.Single<Q, A> single ->
+          service.addMethod(RequestParser.in(call.method()), single(single));
+      case Call.Streamed<Q, A> streamed ->
+          service.addMethod(RequestParser.in(call.method()), streamed(streamed));
     }
   }
 

@@ -174,14 +174,13 @@ public final class Transactions {
     ResponseHeader header =
         ResponseHeader.newBuilder().setRevision(result.revision().value()).build();
     ResponseOp.Builder response = ResponseOp.newBuilder();
-    if (result instanceof RangeResult range) {
-      response.setResponseRange(Reads.response(requested.getRequestRange(), range, header));
-    } else if (result instanceof PutResult put) {
-      response.setResponsePut(Writes.response(put, header));
-    } else if (result instanceof DeleteResult delete) {
-      response.setResponseDeleteRange(Writes.response(delete, header));
-    } else if (result instanceof TxnResult txn) {
-      response.setResponseTxn(response(requested.getRequestTxn(), txn, header));
+    switch (result) {
+      case RangeResult range ->
+          response.setResponseRange(Reads.response(requested.getRequestRange(), range, header));
+      case PutResult put -> response.setResponsePut(Writes.response(put, header));
+      case DeleteResult delete -> response.setResponseDeleteRange(Writes.response(delete, header));
+      case TxnResult txn ->
+          response.setResponseTxn(response(requested.getRequestTxn(), txn, header));
     }
     return response.build();
   }

@@ -33,13 +33,12 @@ public interface CompactionPolicy {
 
   /** The policy for {@code rule}, which must not be off. */
   static CompactionPolicy of(AutoCompaction rule, RevisionAges ages) {
-    if (rule instanceof AutoCompaction.KeepRevisions keep) {
-      return new ByRevision(keep.revisions());
-    }
-    if (rule instanceof AutoCompaction.KeepFor keep) {
-      return new Periodic(keep.duration(), ages);
-    }
-    throw new IllegalArgumentException("the auto-compaction rule has no schedule");
+    return switch (rule) {
+      case AutoCompaction.KeepRevisions keep -> new ByRevision(keep.revisions());
+      case AutoCompaction.KeepFor keep -> new Periodic(keep.duration(), ages);
+      case AutoCompaction.Off _, AutoCompaction.NearQuota _ ->
+          throw new IllegalArgumentException("the auto-compaction rule has no schedule");
+    };
   }
 
   /** Retains a fixed number of revisions. */

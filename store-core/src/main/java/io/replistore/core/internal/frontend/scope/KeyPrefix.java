@@ -150,14 +150,11 @@ final class KeyPrefix {
   }
 
   ViewChange own(ViewChange change) {
-    if (change instanceof ViewChange.Added added) {
-      return new ViewChange.Added(own(added.now()));
-    } else if (change instanceof ViewChange.Changed changed) {
-      return new ViewChange.Changed(own(changed.before()), own(changed.now()));
-    } else if (change instanceof ViewChange.Removed removed) {
-      return new ViewChange.Removed(own(removed.before()));
-    }
-    throw new IllegalStateException("unknown change");
+    return switch (change) {
+      case ViewChange.Added(var now) -> new ViewChange.Added(own(now));
+      case ViewChange.Changed(var before, var now) -> new ViewChange.Changed(own(before), own(now));
+      case ViewChange.Removed(var before) -> new ViewChange.Removed(own(before));
+    };
   }
 
   /** Converts the key in {@code failure}, if it has one, to the key of the namespace. */

@@ -1,5 +1,6 @@
 package io.replistore.core.internal.frontend.scope;
 
+import io.replistore.api.KeyRange;
 import io.replistore.api.WriteCondition;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
@@ -22,25 +23,21 @@ record NamespacedRequests(KeyPrefix prefix) {
   }
 
   Compare compare(Compare compare) {
-    if (compare instanceof Compare.OfNumber number) {
-      return new Compare.OfNumber(
-          prefix.whole(number.range()), number.target(), number.operator(), number.operand());
-    } else if (compare instanceof Compare.OfValue value) {
-      return new Compare.OfValue(prefix.whole(value.range()), value.operator(), value.operand());
-    }
-    throw new IllegalStateException("unknown compare");
+    KeyRange range = prefix.whole(compare.range());
+    return switch (compare) {
+      case Compare.OfNumber(_, var target, var operator, long operand) ->
+          new Compare.OfNumber(range, target, operator, operand);
+      case Compare.OfValue(_, var operator, var operand) ->
+          new Compare.OfValue(range, operator, operand);
+    };
   }
 
   Op op(Op op) {
-    if (op instanceof Op.Put put) {
-      return new Op.Put(prefix.whole(put.key()), put.value(), put.options());
-    } else if (op instanceof Op.Range range) {
-      return new Op.Range(prefix.whole(range.range()), range.options());
-    } else if (op instanceof Op.Delete delete) {
-      return new Op.Delete(prefix.whole(delete.range()), delete.options());
-    } else if (op instanceof Op.Nested nested) {
-      return new Op.Nested(txn(nested.request()));
-    }
-    throw new IllegalStateException("unknown operation");
+    return switch (op) {
+      case Op.Put(var key, var value, var options) -> new Op.Put(prefix.whole(key), value, options);
+      case Op.Range(var range, var options) -> new Op.Range(prefix.whole(range), options);
+      case Op.Delete(var range, var options) -> new Op.Delete(prefix.whole(range), options);
+      case Op.Nested(var request) -> new Op.Nested(txn(request));
+    };
   }
 }

@@ -66,16 +66,12 @@ record NamespacedResponses(KeyPrefix prefix) {
   }
 
   private OpResult operation(OpResult result) {
-    if (result instanceof PutResult put) {
-      return put(put);
-    } else if (result instanceof RangeResult range) {
-      return range(range);
-    } else if (result instanceof DeleteResult delete) {
-      return delete(delete);
-    } else if (result instanceof TxnResult txn) {
-      return txn(txn);
-    }
-    throw new IllegalStateException("unknown result");
+    return switch (result) {
+      case PutResult put -> put(put);
+      case RangeResult range -> range(range);
+      case DeleteResult delete -> delete(delete);
+      case TxnResult txn -> txn(txn);
+    };
   }
 
   /** Runs {@code call}, and converts its result or failure. */

@@ -113,9 +113,11 @@ public record QueueElection(String name, SessionSource sessions, RecipeKeys keys
 
     private static boolean isAboutLeader(Leader leader, ViewChange change) {
       KeyValue before =
-          change instanceof ViewChange.Removed removed
-              ? removed.before()
-              : change instanceof ViewChange.Changed changed ? changed.before() : null;
+          switch (change) {
+            case ViewChange.Added _ -> null;
+            case ViewChange.Changed changed -> changed.before();
+            case ViewChange.Removed removed -> removed.before();
+          };
       return before != null && before.createRevision().value() == leader.token().value();
     }
 

@@ -70,14 +70,11 @@ record DecodedView<K, V>(LiveView bytes, EntryCodec<K, V> coding) implements Key
     }
 
     private KeyChange<K, V> decoded(ViewChange change, Revision revision) {
-      if (change instanceof ViewChange.Added added) {
-        return DecodingHandler.put(coding, added.now());
-      } else if (change instanceof ViewChange.Changed changed) {
-        return DecodingHandler.put(coding, changed.now());
-      } else if (change instanceof ViewChange.Removed removed) {
-        return DecodingHandler.deleted(coding, removed.before(), revision);
-      }
-      throw new IllegalStateException("unknown change");
+      return switch (change) {
+        case ViewChange.Added(var now) -> DecodingHandler.put(coding, now);
+        case ViewChange.Changed(_, var now) -> DecodingHandler.put(coding, now);
+        case ViewChange.Removed(var before) -> DecodingHandler.deleted(coding, before, revision);
+      };
     }
 
     @Override

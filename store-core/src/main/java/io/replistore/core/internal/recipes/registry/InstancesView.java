@@ -118,14 +118,10 @@ final class InstancesView implements ServiceView {
     @Override
     public void onChanged(ViewUpdate update) {
       for (ViewChange change : update.changes()) {
-        if (change instanceof ViewChange.Added added) {
-          codec.decodeOrWarn(added.now()).ifPresent(this::up);
-        } else if (change instanceof ViewChange.Removed removed) {
-          codec.decodeOrWarn(removed.before()).ifPresent(this::down);
-        } else if (change instanceof ViewChange.Changed changed) {
-          report(changed.before(), changed.now());
-        } else {
-          throw new IllegalStateException("unknown change");
+        switch (change) {
+          case ViewChange.Added(var now) -> codec.decodeOrWarn(now).ifPresent(this::up);
+          case ViewChange.Removed(var before) -> codec.decodeOrWarn(before).ifPresent(this::down);
+          case ViewChange.Changed(var before, var now) -> report(before, now);
         }
       }
     }

@@ -100,14 +100,10 @@ public final class StoreTopic<T> implements Topic<T> {
     TopicFeed<T> feed =
         new TopicFeed<>(store, keys, codec, context, Objects.requireNonNull(listener, "listener"));
     store.status(); // checks that the store is open
-    if (start instanceof TopicStart.Now) {
-      feed.startNow();
-    } else if (start instanceof TopicStart.From from) {
-      feed.startAt(from.revision());
-    } else if (start instanceof TopicStart.Oldest) {
-      feed.startAtOldest();
-    } else {
-      throw new NullPointerException("start");
+    switch (Objects.requireNonNull(start, "start")) {
+      case TopicStart.Now _ -> feed.startNow();
+      case TopicStart.From(var revision) -> feed.startAt(revision);
+      case TopicStart.Oldest _ -> feed.startAtOldest();
     }
     return feed;
   }

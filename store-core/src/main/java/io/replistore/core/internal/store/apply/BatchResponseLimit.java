@@ -3,6 +3,7 @@ package io.replistore.core.internal.store.apply;
 import io.replistore.api.KeyValue;
 import io.replistore.api.Result;
 import io.replistore.api.kv.DeleteResult;
+import io.replistore.api.kv.OpResult;
 import io.replistore.api.kv.PutResult;
 import io.replistore.api.kv.RangeResult;
 import io.replistore.api.kv.TxnResult;
@@ -35,19 +36,15 @@ final class BatchResponseLimit {
   }
 
   private static long size(Result result) {
-    if (result instanceof PutResult put) {
-      KeyValue previous = put.previous();
-      return previous == null ? 0 : size(List.of(previous));
+    if (!(result instanceof OpResult withData)) {
+      return 0;
     }
-    if (result instanceof DeleteResult delete) {
-      return size(delete.previous());
-    }
-    if (result instanceof RangeResult range) {
-      return size(range.keyValues());
-    }
-    return result instanceof TxnResult txn
-        ? txn.results().stream().mapToLong(BatchResponseLimit::size).sum()
-        : 0;
+    return switch (withData) {
+      case PutResult(_, var previous) -> previous == null ? 0 : size(List.of(previous));
+      case DeleteResult delete -> size(delete.previous());
+      case RangeResult range -> size(range.keyValues());
+      case TxnResult txn -> txn.results().stream().mapToLong(BatchResponseLimit::size).sum();
+    };
   }
 
   private static long size(List<KeyValue> entries) {

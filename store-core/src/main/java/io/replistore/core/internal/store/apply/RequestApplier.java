@@ -81,13 +81,11 @@ final class RequestApplier extends TxnRunner {
 
   @Override
   OpResult change(Op op) {
-    if (op instanceof Op.Put put) {
-      return doPut(put, writer.latest(put.key()));
-    }
-    if (op instanceof Op.Delete delete) {
-      return delete(delete, ResponseSize.unlimited());
-    }
-    throw new IllegalStateException("unknown operation");
+    return switch (op) {
+      case Op.Put put -> doPut(put, writer.latest(put.key()));
+      case Op.Delete delete -> delete(delete, ResponseSize.unlimited());
+      case Op.Range _, Op.Nested _ -> throw new IllegalArgumentException("not a put or a delete");
+    };
   }
 
   /** Validates and executes a put outside a transaction. */

@@ -71,33 +71,36 @@ final class ResponseSizer {
 
   /** Whether the response to {@code op} may contain an entry, or the operation reads a value. */
   private static boolean isReturned(Op op) {
-    if (op instanceof Op.Put put) {
-      return put.options().previous() || put.value() == null;
-    }
-    if (op instanceof Op.Delete delete) {
-      return delete.options().previous();
-    }
-    return op instanceof Op.Range range && range.options().projection() != Projection.COUNT_ONLY;
+    return switch (op) {
+      case Op.Put put -> put.options().previous() || put.value() == null;
+      case Op.Delete delete -> delete.options().previous();
+      case Op.Range range -> range.options().projection() != Projection.COUNT_ONLY;
+      case Op.Nested _ -> false;
+    };
   }
 
   private static boolean isSingle(Op op) {
-    return op instanceof Op.Put
-        || (op instanceof Op.Delete delete && delete.range().isSingle())
-        || (op instanceof Op.Range range && range.range().isSingle());
+    return switch (op) {
+      case Op.Put _ -> true;
+      case Op.Delete delete -> delete.range().isSingle();
+      case Op.Range range -> range.range().isSingle();
+      case Op.Nested _ -> false;
+    };
   }
 
   private void add(Op op) {
-    if (op instanceof Op.Put put) {
-      addPut(put);
-    } else if (op instanceof Op.Delete delete) {
-      if (isReturned(op)) {
-        meter.addRange(writer, delete.range(), RangeOptions.DEFAULT, this::isUnchanged);
+    switch (op) {
+      case Op.Put put -> addPut(put);
+      case Op.Delete delete -> {
+        if (isReturned(op)) {
+          meter.addRange(writer, delete.range(), RangeOptions.DEFAULT, this::isUnchanged);
+        }
+        if (!delete.range().isEmpty()) {
+          deleted.add(delete.range());
+        }
       }
-      if (!delete.range().isEmpty()) {
-        deleted.add(delete.range());
-      }
-    } else if (op instanceof Op.Range range && isReturned(op)) {
-      addRead(range);
+      case Op.Range range when isReturned(op) -> addRead(range);
+      case Op.Range _, Op.Nested _ -> {}
     }
   }
 

@@ -152,15 +152,12 @@ public final class Requests {
 
   private static KvPb.RequestOp.Builder op(Op op, boolean isSerializable) {
     KvPb.RequestOp.Builder wrapper = KvPb.RequestOp.newBuilder();
-    if (op instanceof Op.Put put) {
-      return wrapper.setRequestPut(put(put));
-    }
-    if (op instanceof Op.Range read) {
-      return wrapper.setRequestRange(range(read, isSerializable));
-    }
-    return op instanceof Op.Delete delete
-        ? wrapper.setRequestDeleteRange(delete(delete))
-        : wrapper.setRequestTxn(nested(((Op.Nested) op).request(), isSerializable));
+    return switch (op) {
+      case Op.Put put -> wrapper.setRequestPut(put(put));
+      case Op.Range read -> wrapper.setRequestRange(range(read, isSerializable));
+      case Op.Delete delete -> wrapper.setRequestDeleteRange(delete(delete));
+      case Op.Nested(var request) -> wrapper.setRequestTxn(nested(request, isSerializable));
+    };
   }
 
   private static KvPb.Compare.Builder compare(Compare compare) {
@@ -175,16 +172,17 @@ public final class Requests {
                   case LESS -> CompareResult.LESS;
                   case NOT_EQUAL -> CompareResult.NOT_EQUAL;
                 });
-    if (compare instanceof Compare.OfValue value) {
-      return message.setTarget(CompareTarget.VALUE).setValue(bytes(value.operand()));
-    }
-    Compare.OfNumber number = (Compare.OfNumber) compare;
-    long operand = number.operand();
-    return switch (number.target()) {
-      case VERSION -> message.setTarget(CompareTarget.VERSION).setVersion(operand);
-      case CREATE_REVISION -> message.setTarget(CompareTarget.CREATE).setCreateRevision(operand);
-      case MOD_REVISION -> message.setTarget(CompareTarget.MOD).setModRevision(operand);
-      case LEASE -> message.setTarget(CompareTarget.LEASE).setLease(operand);
+    return switch (compare) {
+      case Compare.OfValue value ->
+          message.setTarget(CompareTarget.VALUE).setValue(bytes(value.operand()));
+      case Compare.OfNumber(_, var target, _, long operand) ->
+          switch (target) {
+            case VERSION -> message.setTarget(CompareTarget.VERSION).setVersion(operand);
+            case CREATE_REVISION ->
+                message.setTarget(CompareTarget.CREATE).setCreateRevision(operand);
+            case MOD_REVISION -> message.setTarget(CompareTarget.MOD).setModRevision(operand);
+            case LEASE -> message.setTarget(CompareTarget.LEASE).setLease(operand);
+          };
     };
   }
 

@@ -70,19 +70,20 @@ public final class Responses {
   }
 
   private static OpResult result(Header outer, Op op, KvPb.ResponseOp response) {
-    if (op instanceof Op.Put) {
-      return put(inner(outer, response.getResponsePut().getHeader()), response.getResponsePut());
-    }
-    if (op instanceof Op.Range) {
-      return range(
-          inner(outer, response.getResponseRange().getHeader()), response.getResponseRange());
-    }
-    if (op instanceof Op.Nested nested) {
-      KvPb.TxnResponse txn = response.getResponseTxn();
-      return txn(inner(outer, txn.getHeader()), nested.request(), txn);
-    }
-    KvPb.DeleteRangeResponse delete = response.getResponseDeleteRange();
-    return delete(inner(outer, delete.getHeader()), delete);
+    return switch (op) {
+      case Op.Put _ ->
+          put(inner(outer, response.getResponsePut().getHeader()), response.getResponsePut());
+      case Op.Range _ ->
+          range(inner(outer, response.getResponseRange().getHeader()), response.getResponseRange());
+      case Op.Delete _ -> {
+        KvPb.DeleteRangeResponse delete = response.getResponseDeleteRange();
+        yield delete(inner(outer, delete.getHeader()), delete);
+      }
+      case Op.Nested(var request) -> {
+        KvPb.TxnResponse txn = response.getResponseTxn();
+        yield txn(inner(outer, txn.getHeader()), request, txn);
+      }
+    };
   }
 
   /** The header of an operation has at most a revision. */

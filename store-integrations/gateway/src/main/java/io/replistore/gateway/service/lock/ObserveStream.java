@@ -61,13 +61,14 @@ final class ObserveStream implements Call.Requests<LeaderRequest> {
   }
 
   private void on(WatchSignal signal, KeyQueue queue) {
-    if (signal instanceof WatchSignal.Events) {
-      check(queue);
-    } else if (signal instanceof WatchSignal.Compacted) {
-      needsWatcher = true;
-      check(queue);
-    } else if (signal instanceof WatchSignal.Closed && !isClosed) {
-      responses.fail(new StoreClosedException());
+    switch (signal) {
+      case WatchSignal.Events _ -> check(queue);
+      case WatchSignal.Compacted _ -> {
+        needsWatcher = true;
+        check(queue);
+      }
+      case WatchSignal.Closed _ when !isClosed -> responses.fail(new StoreClosedException());
+      case WatchSignal.Closed _, WatchSignal.Progress _ -> {}
     }
   }
 

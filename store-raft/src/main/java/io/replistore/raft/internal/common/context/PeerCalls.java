@@ -30,15 +30,14 @@ public interface PeerCalls {
   default <Q, R> CompletableFuture<R> call(
       Target target, PeerCall<Q, R> call, Q request, Duration timeout) {
     return send(target, call, call.encodeRequest(request), timeout)
-        .thenCompose(response -> {
-          if (response instanceof RpcCodec.Response.Done done) {
-            return CompletableFuture.completedFuture(call.decodeResponse(done.payload().bytes()));
-          }
-          return CompletableFuture.failedFuture(
-              response instanceof RpcCodec.Response.Failed failed
-                  ? failed.reason()
-                  : new NotLeaderSignal());
-        });
+        .thenCompose(response ->
+            switch (response) {
+              case RpcCodec.Response.Done done ->
+                  CompletableFuture.completedFuture(call.decodeResponse(done.payload().bytes()));
+              case RpcCodec.Response.Failed(var reason) -> CompletableFuture.failedFuture(reason);
+              case RpcCodec.Response.NotLeader _ ->
+                  CompletableFuture.failedFuture(new NotLeaderSignal());
+            });
   }
 
   default <Q, R> CompletableFuture<R> call(

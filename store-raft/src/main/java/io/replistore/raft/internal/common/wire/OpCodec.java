@@ -148,16 +148,11 @@ final class OpCodec {
   }
 
   private static void writeOp(HessianWriter out, Op op, int depth) {
-    if (op instanceof Op.Put put) {
-      writePut(out.putInt(PUT), put);
-    } else if (op instanceof Op.Range range) {
-      writeRangeOp(out.putInt(RANGE), range);
-    } else if (op instanceof Op.Delete delete) {
-      writeDelete(out.putInt(DELETE), delete);
-    } else if (op instanceof Op.Nested nested) {
-      writeTxn(out.putInt(NESTED), nested.request(), depth + 1);
-    } else {
-      throw new AssertionError(op);
+    switch (op) {
+      case Op.Put put -> writePut(out.putInt(PUT), put);
+      case Op.Range range -> writeRangeOp(out.putInt(RANGE), range);
+      case Op.Delete delete -> writeDelete(out.putInt(DELETE), delete);
+      case Op.Nested nested -> writeTxn(out.putInt(NESTED), nested.request(), depth + 1);
     }
   }
 
@@ -215,17 +210,18 @@ final class OpCodec {
   }
 
   private static void writeCompare(HessianWriter out, Compare compare) {
-    if (compare instanceof Compare.OfNumber number) {
-      writeRange(out.putInt(COMPARE_NUMBER), number.range());
-      COMPARE_TARGET.write(out, number.target());
-      OPERATOR.write(out, number.operator());
-      out.putLong(number.operand());
-    } else if (compare instanceof Compare.OfValue value) {
-      writeRange(out.putInt(COMPARE_VALUE), value.range());
-      OPERATOR.write(out, value.operator());
-      out.putBytes(value.operand());
-    } else {
-      throw new AssertionError(compare);
+    switch (compare) {
+      case Compare.OfNumber number -> {
+        writeRange(out.putInt(COMPARE_NUMBER), number.range());
+        COMPARE_TARGET.write(out, number.target());
+        OPERATOR.write(out, number.operator());
+        out.putLong(number.operand());
+      }
+      case Compare.OfValue value -> {
+        writeRange(out.putInt(COMPARE_VALUE), value.range());
+        OPERATOR.write(out, value.operator());
+        out.putBytes(value.operand());
+      }
     }
   }
 

@@ -46,16 +46,11 @@ public final class OutcomeCodec {
   public static byte[] encode(Outcome outcome) {
     HessianWriter out = new HessianWriter(128);
     out.putInt(FORMAT);
-    if (outcome instanceof Outcome.Done done) {
-      writeResult(out, done.result(), 1);
-    } else if (outcome instanceof Outcome.Rejected rejected) {
-      ErrorCodec.write(out.putInt(REJECTED), rejected.reason());
-    } else if (outcome instanceof Outcome.ResponseLost lost) {
-      writeHeader(out.putInt(RESPONSE_LOST), lost.header());
-    } else if (outcome instanceof Outcome.Forgotten forgotten) {
-      out.putInt(FORGOTTEN).putLong(forgotten.index());
-    } else {
-      throw new AssertionError(outcome);
+    switch (outcome) {
+      case Outcome.Done(var result) -> writeResult(out, result);
+      case Outcome.Rejected(var reason) -> ErrorCodec.write(out.putInt(REJECTED), reason);
+      case Outcome.ResponseLost(var header) -> writeHeader(out.putInt(RESPONSE_LOST), header);
+      case Outcome.Forgotten(long index) -> out.putInt(FORGOTTEN).putLong(index);
     }
     return out.toByteArray();
   }
@@ -80,46 +75,51 @@ public final class OutcomeCodec {
     }
   }
 
-  private static void writeResult(HessianWriter out, Result result, int depth) {
-    if (result instanceof PutResult put) {
-      writeHeader(out.putInt(PUT), put.header());
-      out.putOptional(Optional.ofNullable(put.previous()), entry -> write(out, entry));
-    } else if (result instanceof DeleteResult delete) {
-      writeHeader(out.putInt(DELETE), delete.header());
-      out.putLong(delete.deleted());
-      out.putAll(delete.previous(), entry -> write(out, entry));
-    } else if (result instanceof RangeResult range) {
-      writeHeader(out.putInt(RANGE), range.header());
-      out.putAll(range.keyValues(), entry -> write(out, entry));
-      out.putBoolean(range.more()).putLong(range.count());
-    } else if (result instanceof TxnResult txn) {
-      writeHeader(out.putInt(TXN), txn.header());
-      out.putBoolean(txn.succeeded()).putAll(txn.results(), r -> writeResult(out, r, depth + 1));
-    } else if (result instanceof CompactResult compact) {
-      writeHeader(out.putInt(COMPACT), compact.header());
-    } else if (result instanceof Outcome.Acknowledged acknowledged) {
-      writeHeader(out.putInt(ACKNOWLEDGED), acknowledged.header());
-    } else {
-      writeLeaseResult(out, result);
+  private static void writeResult(HessianWriter out, Result result) {
+    switch (result) {
+      case OpResult operation -> writeOpResult(out, operation);
+      case CompactResult(var header) -> writeHeader(out.putInt(COMPACT), header);
+      case Outcome.Acknowledged(var header) -> writeHeader(out.putInt(ACKNOWLEDGED), header);
+      case Lease lease -> {
+        writeHeader(out.putInt(LEASE), lease.header());
+        out.putLong(lease.id().value());
+        out.putDuration(lease.ttl());
+      }
+      case LeaseRevoked revoked -> {
+        writeHeader(out.putInt(LEASE_REVOKED), revoked.header());
+        out.putLong(revoked.id().value());
+      }
+      case LeaseStatus status -> {
+        writeHeader(out.putInt(LEASE_STATUS), status.header());
+        out.putLong(status.id().value());
+        out.putDuration(status.granted());
+        out.putDuration(status.remaining());
+        out.putAll(status.keys(), out::putBytes);
+      }
+      default -> throw new AssertionError(result); // Result is not sealed.
     }
   }
 
-  private static void writeLeaseResult(HessianWriter out, Result result) {
-    if (result instanceof Lease lease) {
-      writeHeader(out.putInt(LEASE), lease.header());
-      out.putLong(lease.id().value());
-      out.putDuration(lease.ttl());
-    } else if (result instanceof LeaseRevoked revoked) {
-      writeHeader(out.putInt(LEASE_REVOKED), revoked.header());
-      out.putLong(revoked.id().value());
-    } else if (result instanceof LeaseStatus status) {
-      writeHeader(out.putInt(LEASE_STATUS), status.header());
-      out.putLong(status.id().value());
-      out.putDuration(status.granted());
-      out.putDuration(status.remaining());
-      out.putAll(status.keys(), out::putBytes);
-    } else {
-      throw new AssertionError(result);
+  private static void writeOpResult(HessianWriter out, OpResult result) {
+    switch (result) {
+      case PutResult put -> {
+        writeHeader(out.putInt(PUT), put.header());
+        out.putOptional(Optional.ofNullable(put.previous()), entry -> write(out, entry));
+      }
+      case DeleteResult delete -> {
+        writeHeader(out.putInt(DELETE), delete.header());
+        out.putLong(delete.deleted());
+        out.putAll(delete.previous(), entry -> write(out, entry));
+      }
+      case RangeResult range -> {
+        writeHeader(out.putInt(RANGE), range.header());
+        out.putAll(range.keyValues(), entry -> write(out, entry));
+        out.putBoolean(range.more()).putLong(range.count());
+      }
+      case TxnResult txn -> {
+        writeHeader(out.putInt(TXN), txn.header());
+        out.putBoolean(txn.succeeded()).putAll(txn.results(), each -> writeOpResult(out, each));
+      }
     }
   }
 

@@ -115,18 +115,15 @@ public final class RpcCodec {
   public static byte[] encode(Response response) {
     HessianWriter out = new HessianWriter(256);
     out.putInt(FORMAT);
-    if (response instanceof Response.Done done) {
-      CommitPoint commit = done.commit();
-      out.putInt(commit == null ? RESPONSE : RESPONSE_WITH_COMMIT).putBytes(done.payload().bytes());
-      if (commit != null) {
-        out.putLong(commit.index()).putLong(commit.term());
+    switch (response) {
+      case Response.Done(var payload, var commit) -> {
+        out.putInt(commit == null ? RESPONSE : RESPONSE_WITH_COMMIT).putBytes(payload.bytes());
+        if (commit != null) {
+          out.putLong(commit.index()).putLong(commit.term());
+        }
       }
-    } else if (response instanceof Response.NotLeader) {
-      out.putInt(NOT_LEADER);
-    } else if (response instanceof Response.Failed failed) {
-      ErrorCodec.write(out.putInt(FAILED), failed.reason());
-    } else {
-      throw new AssertionError(response);
+      case Response.NotLeader _ -> out.putInt(NOT_LEADER);
+      case Response.Failed(var reason) -> ErrorCodec.write(out.putInt(FAILED), reason);
     }
     return out.toByteArray();
   }

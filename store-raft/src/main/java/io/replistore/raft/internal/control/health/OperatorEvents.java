@@ -168,25 +168,29 @@ public final class OperatorEvents {
   /** Returns whether anything was logged; a stopped member logs its failure elsewhere. */
   private boolean logLoss(ClusterHealth health) {
     LeaderAbsence absence = health.leaderAbsence().orElseGet(LeaderAbsence.Electing::new);
-    if (absence instanceof LeaderAbsence.NoQuorum lost) {
-      log.warn(
-          "no quorum, writes are unavailable: start the unreachable members or fix the network store={} member={} unreachable={} quorum={}",
-          store,
-          self,
-          lost.unreachable().stream().sorted().map(id -> id + errorOf(health, id)).toList(),
-          lost.quorum());
-    } else if (absence instanceof LeaderAbsence.Electing) {
-      log.warn(
-          "no leader although a quorum is reachable: if this persists, compare the members' peers settings, and check that each can connect to the others store={} member={}",
-          store,
-          self);
-    } else if (absence instanceof LeaderAbsence.NotAdded) {
-      log.warn(
-          "not a member yet: add this member through an existing one, unless all are configured with voters (autopilot then adds it); to bootstrap a new cluster, configure its initial members with peers or initialMembers store={} member={}",
-          store,
-          self);
+    switch (absence) {
+      case LeaderAbsence.NoQuorum lost ->
+          log.warn(
+              "no quorum, writes are unavailable: start the unreachable members or fix the network store={} member={} unreachable={} quorum={}",
+              store,
+              self,
+              lost.unreachable().stream().sorted().map(id -> id + errorOf(health, id)).toList(),
+              lost.quorum());
+      case LeaderAbsence.Electing _ ->
+          log.warn(
+              "no leader although a quorum is reachable: if this persists, compare the members' peers settings, and check that each can connect to the others store={} member={}",
+              store,
+              self);
+      case LeaderAbsence.NotAdded _ ->
+          log.warn(
+              "not a member yet: add this member through an existing one, unless all are configured with voters (autopilot then adds it); to bootstrap a new cluster, configure its initial members with peers or initialMembers store={} member={}",
+              store,
+              self);
+      case LeaderAbsence.Removed _, LeaderAbsence.Stopped _ -> {
+        return false;
+      }
     }
-    return !(absence instanceof LeaderAbsence.Removed || absence instanceof LeaderAbsence.Stopped);
+    return true;
   }
 
   private static String errorOf(ClusterHealth health, MemberId id) {

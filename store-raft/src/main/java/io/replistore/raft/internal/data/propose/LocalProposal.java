@@ -206,23 +206,22 @@ final class LocalProposal extends PendingProposal {
         } else {
           onUnknown("the leader did not respond");
         }
-      } else if (response instanceof RpcCodec.Response.Done done) {
-        onOutcome(done.payload().bytes());
-      } else if (response instanceof RpcCodec.Response.Failed failed) {
-        if (failed.reason() instanceof IndeterminateException) {
-          onUnknown("the leader does not know the outcome");
-        } else if (failed.reason() instanceof NoSpaceException full) {
-          // The wire format has no message, and the default message is about the quota.
-          onNotProposed(
-              new NoSpaceException(
-                  "the disk is full on a voter, so the leader has rejected the write without effect; enlarge the volume, or delete keys and compact",
-                  full.usedBytes(),
-                  full.quotaBytes()));
-        } else {
-          onNotProposed(failed.reason());
-        }
       } else {
-        onNotProposed(null);
+        switch (response) {
+          case RpcCodec.Response.Done done -> onOutcome(done.payload().bytes());
+          case RpcCodec.Response.Failed(IndeterminateException _) ->
+              onUnknown("the leader does not know the outcome");
+          // The wire format has no message, and the default message is about the quota.
+          case RpcCodec.Response.Failed(NoSpaceException full) ->
+              onNotProposed(
+                  new NoSpaceException(
+                      "the disk is full on a voter, so the leader has rejected the write without effect; enlarge the volume, or delete keys and compact",
+                      full.usedBytes(),
+                      full.quotaBytes()));
+          case RpcCodec.Response.Failed(var reason) -> onNotProposed(reason);
+          case RpcCodec.Response.NotLeader _ -> onNotProposed(null);
+          case null -> onNotProposed(null);
+        }
       }
       return current.get() == finished ? future() : CompletableFuture.completedFuture(null);
     }
@@ -263,12 +262,10 @@ final class LocalProposal extends PendingProposal {
 
     @Override
     public void onApplied(Outcome outcome) {
-      if (outcome instanceof Outcome.ResponseLost lost) {
-        end(null, lost.failure());
-      } else if (outcome instanceof Outcome.Forgotten forgotten) {
-        onForgotten(forgotten.index());
-      } else {
-        end(outcome, null);
+      switch (outcome) {
+        case Outcome.Done _, Outcome.Rejected _ -> end(outcome, null);
+        case Outcome.ResponseLost lost -> end(null, lost.failure());
+        case Outcome.Forgotten(long index) -> onForgotten(index);
       }
     }
 

@@ -48,15 +48,12 @@ public final class CompareEvaluator {
 
   private static boolean holds(
       KeyReader reader, Compare compare, Bytes key, @Nullable IndexEntry entry) {
-    if (compare instanceof Compare.OfNumber number) {
-      long stored = entry == null ? 0 : number(entry, number.target());
-      return number.operator().holds(Long.compare(stored, number.operand()));
-    }
-    if (compare instanceof Compare.OfValue value) {
-      return entry != null
-          && value.operator().holds(reader.value(key, entry).compareTo(value.operand()));
-    }
-    throw new IllegalStateException("unknown compare");
+    return switch (compare) {
+      case Compare.OfNumber(_, var target, var operator, long operand) ->
+          operator.holds(Long.compare(entry == null ? 0 : number(entry, target), operand));
+      case Compare.OfValue(_, var operator, var operand) ->
+          entry != null && operator.holds(reader.value(key, entry).compareTo(operand));
+    };
   }
 
   private static long number(IndexEntry entry, Compare.Target target) {
