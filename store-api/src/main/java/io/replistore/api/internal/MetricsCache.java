@@ -13,8 +13,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -26,9 +24,6 @@ public final class MetricsCache {
   private static final long VALID_NANOS = Duration.ofSeconds(1).toNanos();
 
   private final ReplicatedStore store;
-
-  /** Not a monitor: a reading waits for the store's locks, which would pin a virtual thread. */
-  private final Lock lock = new ReentrantLock();
 
   private volatile @Nullable Reading last;
 
@@ -78,16 +73,7 @@ public final class MetricsCache {
     return reading == null ? Double.NaN : metric.applyAsDouble(reading);
   }
 
-  private @Nullable Reading read() {
-    lock.lock();
-    try {
-      return readIfOutdated();
-    } finally {
-      lock.unlock();
-    }
-  }
-
-  private @Nullable Reading readIfOutdated() {
+  private synchronized @Nullable Reading read() {
     Reading present = last;
     long now = System.nanoTime();
     if (present != null && now - present.readNanos < VALID_NANOS) {

@@ -73,18 +73,17 @@ final class Node {
     log = environment.log();
     storage = new SnapshotStorage(data, log::leaderData);
     MemoryBudget memory = environment.settings().memory();
-    try (var _ = failures.enter()) {
-      state =
-          new LocalState(
-              id,
-              environment.settings().limits(),
-              storage,
-              memory.withCacheBytes(Math.min(memory.cacheBytes(), CACHE_BYTES_MAX)),
-              environment.ticker(),
-              environment.threads().ofState(),
-              leaseListener,
-              new StandaloneHost());
-    }
+    state =
+        failures.whileOpening(() ->
+            new LocalState(
+                id,
+                environment.settings().limits(),
+                storage,
+                memory.withCacheBytes(Math.min(memory.cacheBytes(), CACHE_BYTES_MAX)),
+                environment.ticker(),
+                environment.threads().ofState(),
+                leaseListener,
+                new StandaloneHost()));
     cluster = new NodeCluster(this, log, environment.threads()::call);
     leases = new NodeLeases(this, log);
   }
@@ -94,44 +93,46 @@ final class Node {
    * leader's state.
    */
   void start() {
+    engine = failures.whileOpening(this::open);
+    failures.stopBy(error -> state.onStopped());
+  }
+
+  private StoreEngine open() {
     StoreSettings settings = environment.settings();
     CallerThreads threads = environment.threads();
     Replication replication =
         new Replication(
             proposal -> log.propose(this, proposal), timeout -> barrier(), () -> leases, cluster);
-    try (var _ = failures.enter()) {
-      WritePath writes =
-          new WritePath(
-              state,
-              replication,
-              environment.compaction(),
-              MemoryBudget.inMemoryBytes() / COPIES,
-              () -> cluster.role() == Role.LEADER,
-              settings.requestTimeout());
-      // Runs in reverse order.
-      closer.add(threads::settle);
-      closer.add(state::close);
-      closer.add(this::stop);
-      closer.add(writes::close);
-      closer.add(failures::close);
-      StoreEngine.Metrics metrics = new LocalMetrics(state, () -> 0);
-      StoreEngine opened =
-          new StoreEngine(
-              state,
-              settings,
-              new StoreEngine.Dependencies(
-                  replication,
-                  proposal -> RemoteResponse.of(withFaults(proposal, writes)),
-                  proposal -> RemoteResponse.of(ofRecipe(proposal, writes)),
-                  () -> metrics,
-                  threads::call,
-                  threads::call,
-                  closer::run,
-                  () -> false));
-      opened.onOpened();
-      engine = opened;
-      failures.stopBy(error -> state.onStopped());
-    }
+    WritePath writes =
+        new WritePath(
+            state,
+            replication,
+            environment.compaction(),
+            MemoryBudget.inMemoryBytes() / COPIES,
+            () -> cluster.role() == Role.LEADER,
+            settings.requestTimeout());
+    // Runs in reverse order.
+    closer.add(threads::settle);
+    closer.add(state::close);
+    closer.add(this::stop);
+    closer.add(writes::close);
+    closer.add(failures::close);
+    StoreEngine.Metrics metrics = new LocalMetrics(state, () -> 0);
+    StoreEngine opened =
+        new StoreEngine(
+            state,
+            settings,
+            new StoreEngine.Dependencies(
+                replication,
+                proposal -> RemoteResponse.of(withFaults(proposal, writes)),
+                proposal -> RemoteResponse.of(ofRecipe(proposal, writes)),
+                () -> metrics,
+                threads::call,
+                threads::call,
+                closer::run,
+                () -> false));
+    opened.onOpened();
+    return opened;
   }
 
   private CompletableFuture<Outcome> withFaults(Proposal proposal, WritePath writes) {

@@ -74,7 +74,7 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
   private final boolean survivesDamage;
   private final Closer closer = new Closer();
   private final CloseDeadline deadline;
-  private final ThreadFailures failures = new ThreadFailures();
+  private final ThreadFailures failures = ThreadFailures.current();
   private final LocalAttributes attributes = new LocalAttributes();
   private final UsualCapacity capacity = new UsualCapacity();
   private final Lifecycle lifecycle;
@@ -101,7 +101,8 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
   private @Nullable CorruptionException damage;
 
   /**
-   * Opens the member. On failure, closes everything that was already opened.
+   * Opens the member, within {@link ThreadFailures#whileOpening}. On failure, closes everything
+   * that was already opened.
    *
    * @param counts creates the snapshot counter from the index of the newest snapshot
    * @param repairs whether a damaged data directory is replaced
@@ -121,7 +122,7 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
     survivesDamage = repairs || recovery.isPresent();
     lifecycle = new Lifecycle(config.self(), failures);
     deadline = new CloseDeadline(threadPrefix(), this::progress);
-    try (var _ = failures.enter()) {
+    try {
       disk = openDisk();
       addLimited(() -> disk.close());
       threads = new StoreThreads(threadPrefix(), 2, environment.gate()::pass);

@@ -4,6 +4,7 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Term;
 import io.replistore.api.cluster.DirectorySummary;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.core.internal.common.util.ThreadFailures;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.common.context.PauseGate;
 import io.replistore.raft.internal.common.wire.ClusterId;
@@ -52,7 +53,10 @@ public final class RaftMember {
     this.config = config;
     gate = environment.gate();
     try {
-      member = new MemberStore(config, environment, counts, repairs, recovery, this::close);
+      member =
+          new ThreadFailures()
+              .whileOpening(() ->
+                  new MemberStore(config, environment, counts, repairs, recovery, this::close));
     } catch (RuntimeException e) {
       if (Thread.currentThread().isInterrupted()) {
         throw new UnavailableException("interrupted while opening", e);

@@ -8,6 +8,7 @@ import io.replistore.api.cluster.Alarm;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.Role;
 import io.replistore.api.error.InternalErrorException;
+import io.replistore.core.internal.common.util.ThreadFailures;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.common.context.PauseGate;
 import io.replistore.raft.internal.data.snapshot.SnapshotCounts;
@@ -46,13 +47,15 @@ class InternalErrorTest {
     MemberEnvironment environment = MemberEnvironment.onDisk(network, new PauseGate());
     members.put(
         name,
-        new MemberStore(
-            config,
-            environment,
-            SnapshotCounts::new,
-            true,
-            Optional.empty(),
-            () -> members.get(name).close()));
+        new ThreadFailures()
+            .whileOpening(() ->
+                new MemberStore(
+                    config,
+                    environment,
+                    SnapshotCounts::new,
+                    true,
+                    Optional.empty(),
+                    () -> members.get(name).close())));
   }
 
   private ReplicatedStore store(String name) {

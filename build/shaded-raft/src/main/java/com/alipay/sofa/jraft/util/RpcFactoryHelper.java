@@ -29,7 +29,7 @@ import java.util.function.Supplier;
 public class RpcFactoryHelper {
 
   private static final RaftRpcFactory FACTORY = new ScopedFactory();
-  private static final ThreadLocal<Supplier<RpcClient>> CLIENT = new ThreadLocal<>();
+  private static final ScopedValue<Supplier<RpcClient>> CLIENT = ScopedValue.newInstance();
 
   private RpcFactoryHelper() {}
 
@@ -38,12 +38,7 @@ public class RpcFactoryHelper {
    * The node requests it after loading its log and snapshot, and before participating in Raft.
    */
   public static <T> T withClient(Supplier<RpcClient> client, Supplier<T> initialization) {
-    CLIENT.set(client);
-    try {
-      return initialization.get();
-    } finally {
-      CLIENT.remove();
-    }
+    return ScopedValue.where(CLIENT, client).call(initialization::get);
   }
 
   public static RaftRpcFactory rpcFactory() {
@@ -62,11 +57,10 @@ public class RpcFactoryHelper {
 
     @Override
     public RpcClient createRpcClient(ConfigHelper<RpcClient> helper) {
-      Supplier<RpcClient> client = CLIENT.get();
-      if (client == null) {
-        throw new IllegalStateException("a node is initialized outside of withClient");
-      }
-      return client.get();
+      return CLIENT
+          .orElseThrow(
+              () -> new IllegalStateException("a node is initialized outside of withClient"))
+          .get();
     }
 
     @Override

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * created, so no pool has to be registered.
  */
 public final class ThreadFailures implements AutoCloseable {
-  private static final ThreadLocal<@Nullable ThreadFailures> OPENING = new ThreadLocal<>();
+  private static final ScopedValue<ThreadFailures> OPENING = ScopedValue.newInstance();
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   /**
@@ -43,16 +44,9 @@ public final class ThreadFailures implements AutoCloseable {
   @SuppressWarnings("UnusedVariable") // Keeps the JIT compiler from removing the allocation.
   private volatile byte @Nullable [] headroom;
 
-  /** Ends the effect of {@link #enter}. */
-  public interface Scope extends AutoCloseable {
-    @Override
-    void close();
-  }
-
   /** Those of the store that this thread is opening, or else of the store that owns the thread. */
   public static ThreadFailures current() {
-    ThreadFailures opening = OPENING.get();
-    return opening != null ? opening : ofThread();
+    return OPENING.orElse(ofThread());
   }
 
   /** Those of the store that owns this thread. Allocates nothing. */
@@ -62,11 +56,9 @@ public final class ThreadFailures implements AutoCloseable {
         : NONE;
   }
 
-  /** Makes this instance {@link #current} on this thread, while it opens the store. */
-  public Scope enter() {
-    ThreadFailures outer = OPENING.get();
-    OPENING.set(this);
-    return () -> OPENING.set(outer);
+  /** Calls {@code open}, which opens a store, while this instance is {@link #current}. */
+  public <T> T whileOpening(Supplier<T> open) {
+    return ScopedValue.where(OPENING, this).call(open::get);
   }
 
   /** Sets how to stop the store. It is called again if it runs out of memory. */

@@ -60,8 +60,8 @@ public final class LocalStore {
       AutoCompaction autoCompaction) {
     StoreLimits limits = settings.limits();
     MemoryBudget memory = settings.memory();
-    ThreadFailures failures = new ThreadFailures();
-    try (var _ = failures.enter()) {
+    ThreadFailures failures = ThreadFailures.current();
+    try {
       threads =
           given.isPresent()
               ? Optional.empty()
@@ -146,7 +146,8 @@ public final class LocalStore {
       StoreSettings settings,
       Optional<Ticker> ticker,
       AutoCompaction autoCompaction) {
-    return new LocalStore(storage, settings, ticker, autoCompaction).engine;
+    return new ThreadFailures()
+        .whileOpening(() -> new LocalStore(storage, settings, ticker, autoCompaction).engine);
   }
 
   private Replication newReplication() {

@@ -28,8 +28,7 @@ class SystemTickerTest {
     CompletableFuture<Throwable> stopped = new CompletableFuture<>();
     failures.stopBy(stopped::complete);
     OutOfMemoryError error = new OutOfMemoryError("on purpose");
-    try (var _ = failures.enter();
-        SystemTicker clock = new SystemTicker("failing-ticker")) {
+    try (SystemTicker clock = failures.whileOpening(() -> new SystemTicker("failing-ticker"))) {
       clock.schedule(
           Duration.ZERO,
           () -> {

@@ -48,10 +48,7 @@ class ThreadFailuresTest {
 
   @Test
   void factory_createdOnThreadOfStore_belongsToThatStore() throws InterruptedException {
-    ThreadFactory outer;
-    try (var _ = failures.enter()) {
-      outer = DaemonThreadFactory.named("outer");
-    }
+    ThreadFactory outer = failures.whileOpening(() -> DaemonThreadFactory.named("outer"));
     List<ThreadFactory> inner = new ArrayList<>();
     run(outer, () -> inner.add(DaemonThreadFactory.named("inner")));
 

@@ -9,8 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Delays runs until the store has decided which instance executes them. Thread-safe. The monitor is
- * never held while waiting or calling out: on JDK 21 that would pin the carrier of a virtual
- * thread.
+ * never held while calling out, because the callers take locks of their own.
  */
 final class DecisionWait {
   private final Duration waitMax;

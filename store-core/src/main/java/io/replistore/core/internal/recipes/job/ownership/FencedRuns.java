@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The holds of one {@link Joined}, and the runs under them. A hold is released only when its runs
  * have returned or were abandoned. The monitor is never held while calling the application or the
- * store, or while waiting or logging: on JDK 21 that would pin the carrier of a virtual thread.
+ * store, which take locks of their own.
  */
 final class FencedRuns {
   private static final Logger log = LoggerFactory.getLogger(FencedRuns.class);

@@ -13,8 +13,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -37,14 +35,11 @@ public final class Ownership {
   /** Those that have not left yet. Earlier ones may still have runs. */
   private final List<Joined> open = new CopyOnWriteArrayList<>();
 
-  /** Not a monitor: joining may wait for the store's locks, which would pin a virtual thread. */
-  private final Lock lock = new ReentrantLock();
-
-  @GuardedBy("lock")
+  @GuardedBy("this")
   private boolean isJoined;
 
   /** The calls for whose duration alone this instance has joined. */
-  @GuardedBy("lock")
+  @GuardedBy("this")
   private int visits;
 
   private volatile @Nullable Joined latest;
@@ -92,22 +87,17 @@ public final class Ownership {
     }
   }
 
-  private void enter(int newVisits) {
-    lock.lock();
-    try {
-      visits += newVisits;
-      if (registry.isStopped() || isSuspended) {
-        return;
-      }
-      Joined joined = isJoined ? Objects.requireNonNull(latest) : create();
-      if (isPermanent && registry.isRunning()) {
-        joined.publishEvents();
-      }
-      if (!isJoined) {
-        start(joined);
-      }
-    } finally {
-      lock.unlock();
+  private synchronized void enter(int newVisits) {
+    visits += newVisits;
+    if (registry.isStopped() || isSuspended) {
+      return;
+    }
+    Joined joined = isJoined ? Objects.requireNonNull(latest) : create();
+    if (isPermanent && registry.isRunning()) {
+      joined.publishEvents();
+    }
+    if (!isJoined) {
+      start(joined);
     }
   }
 
@@ -119,7 +109,7 @@ public final class Ownership {
     };
   }
 
-  @GuardedBy("lock")
+  @GuardedBy("this")
   private void start(Joined joined) {
     // Before joining: a listener may be called, and ask for the guard, before that returns.
     latest = joined;
@@ -138,15 +128,12 @@ public final class Ownership {
   /** Leaves if it has joined, and {@code isDue}, which runs under the lock. */
   private boolean leaveIf(BooleanSupplier isDue) {
     Joined joined;
-    lock.lock();
-    try {
+    synchronized (this) {
       if (!isDue.getAsBoolean() || !isJoined) {
         return false;
       }
       isJoined = false;
       joined = Objects.requireNonNull(latest);
-    } finally {
-      lock.unlock();
     }
     joined.leave();
     return true;

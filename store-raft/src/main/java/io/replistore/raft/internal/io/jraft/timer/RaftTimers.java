@@ -37,7 +37,7 @@ public final class RaftTimers implements Timer, Scheduler, AutoCloseable {
   private static final int LATE_PART = 4;
 
   /** The timers for the node that is starting on this thread, where jraft creates its timers. */
-  private static final ThreadLocal<@Nullable RaftTimers> CURRENT = new ThreadLocal<>();
+  private static final ScopedValue<RaftTimers> CURRENT = ScopedValue.newInstance();
 
   private final ScheduledThreadPoolExecutor executor;
   private final ScheduledThreadPoolExecutor heartbeatThread;
@@ -95,18 +95,16 @@ public final class RaftTimers implements Timer, Scheduler, AutoCloseable {
   public boolean use(BooleanSupplier start) {
     CountDownLatch end = new CountDownLatch(1);
     started = end;
-    CURRENT.set(this);
     try {
-      return start.getAsBoolean();
+      return ScopedValue.where(CURRENT, this).call(start::getAsBoolean);
     } finally {
-      CURRENT.remove();
       end.countDown();
     }
   }
 
   /** The timers for the node that is being started on this thread. */
   static @Nullable RaftTimers current() {
-    return CURRENT.get();
+    return CURRENT.isBound() ? CURRENT.get() : null;
   }
 
   private Runnable gated(Runnable task) {

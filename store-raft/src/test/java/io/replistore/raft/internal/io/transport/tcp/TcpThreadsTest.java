@@ -20,9 +20,7 @@ class TcpThreadsTest {
   private final ThreadFailures failures = new ThreadFailures();
 
   private TcpThreads open() {
-    try (var _ = failures.enter()) {
-      return new TcpThreads("a");
-    }
+    return failures.whileOpening(() -> new TcpThreads("a"));
   }
 
   @Test
