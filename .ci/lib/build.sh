@@ -11,8 +11,6 @@ maven=(./mvnw -B -Dmaven.repo.local.head="$work/repository"
 slowest=(store-integrations/simulator store-raft store-integrations/spring-boot-starter store-core
   store-integrations/gateway store-tools/server store-examples/kubernetes store-examples/spring
   store-integrations/client build/it store-tools/cli store-examples/advanced store-examples/basic)
-# shellcheck disable=SC2034 # for .ci/run
-heavy=${#slowest[@]}
 
 # Huge pages save a JVM about a tenth of its CPU time in a virtual machine. In this mode, Linux
 # provides them only on request.
@@ -30,11 +28,16 @@ tested_modules() {
   done | awk '!seen[$0]++'
 }
 
+# has_text MODULE TEXT: whether its sources contain that text.
+has_text() { grep -rqF --include='*.java' "$2" "$1/src"; }
+
+has_integration_tests() { [ -n "$(find "$1/src/test" -name '*IT.java')" ]; }
+
 # modules_with TEXT: prints the modules whose tests contain that text.
 modules_with() {
   local module
   for module in $(tested_modules); do
-    ! grep -rqF --include='*.java' "$1" "$module/src" || echo "$module"
+    ! has_text "$module" "$1" || echo "$module"
   done
 }
 
@@ -65,17 +68,15 @@ delete_build_output() {
     -path './*/target/*' \( -name '*classes' -o -name '*.jar' \) -prune -exec rm -r {} +
 }
 
-# package OPTION...: builds and installs all modules, unless this command has already done so for this tree
-# and JDK.
+# package OPTION...: builds and installs all modules, unless this command has already done so for this tree.
 package() {
-  local settings="${JAVA_HOME:-} $record"
-  [ "$(cat "$scratch/packaged" 2>/dev/null)" != "$settings" ] || return 0
+  [ "$(cat "$scratch/packaged" 2>/dev/null)" != "tree $record" ] || return 0
   rm -f "$scratch/packaged"
   delete_build_output
   rm -rf "$work/repository/io/replistore"
   task package "${maven[@]}" --fail-at-end install dependency:build-classpath -DskipTests \
     -Dmdep.outputFile=target/dependencies.path "$@" || return
-  echo "$settings" >"$scratch/packaged"
+  echo "tree $record" >"$scratch/packaged"
 }
 
 # Only this build is long enough for the optimizing JIT to pay off. With little inlining, the
@@ -98,9 +99,8 @@ goals_of() {
     return
   fi
   echo surefire:test
-  ! grep -q '<id>spring-boot-4<' "$1/pom.xml" || echo surefire:test@spring-boot-4
   # The jar is up to date, so its goal only tells Failsafe where it is.
-  [ -z "$(find "$1/src/test" -name '*IT.java')" ] || echo jar:jar@default-jar failsafe:integration-test failsafe:verify
+  ! has_integration_tests "$1" || echo jar:jar@default-jar failsafe:integration-test failsafe:verify
 }
 
 # test_module MODULE OPTION...: runs the tests of a module that has been packaged, or else $goals.

@@ -14,19 +14,21 @@ cpu_seconds() {
     echo 0 0
 }
 
-# read_reports TASK MODULE: takes the task's results from the module's XML reports.
+# read_reports TASK MODULE: adds the module's XML reports to the task's results.
 read_reports() {
-  local status plugin class test reason rerun unit=() integration=()
-  find "$2/target" -path '*-reports/TEST-*.xml' -exec perl .ci/lib/reports.pl {} + >"$out/$1.tests" ||
+  local results status plugin class test reason rerun unit=() integration=()
+  mkdir -p "$2/target" # A build that has failed early has not created it.
+  results=$(find "$2/target" -path '*-reports/TEST-*.xml' -exec perl .ci/lib/reports.pl {} +) ||
     failure "cannot read the reports of $2"
+  echo "$results" >>"$out/$1.tests"
   while IFS=$'\t' read -r status plugin class test reason; do
     if [ "$status" = failed ]; then
       failure "failed in $2: ${class##*.} $test"
       if [ "$plugin" = failsafe ]; then integration+=("${class##*.}"); else unit+=("${class##*.}"); fi
-    elif [[ ! $reason =~ JDK\ of\ the\ build|JRE\ version ]]; then
+    else
       missing "skipped ${class##*.} $test: $reason"
     fi
-  done < <(grep -E '^(failed|skipped)' "$out/$1.tests")
+  done < <(grep -E '^(failed|skipped)' <<<"$results")
   [ $((${#unit[@]} + ${#integration[@]})) -gt 0 ] || return 0
 
   rerun="./mvnw -pl $2 -am -Dtest=$(distinct "${unit[@]:-none}") -Dsurefire.failIfNoSpecifiedTests=false"
@@ -35,7 +37,7 @@ read_reports() {
   else
     rerun+=" -Dit.test=$(distinct "${integration[@]}") -Dfailsafe.failIfNoSpecifiedTests=false -Poutside verify"
   fi
-  note "rerun with: ${JAVA_HOME:+JAVA_HOME=$JAVA_HOME }$rerun"
+  note "rerun with: $rerun"
 }
 
 distinct() { printf '%s\n' "$@" | sort -u | paste -sd , -; }

@@ -18,7 +18,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        job: [lint, jdk17, third-party, boot4, compatibility, upgrades, planted-bugs, model, reproducible, stress, soak, windows, jdk25]
+        job: [lint, default, third-party, planted-bugs, model, optimized, reproducible, stress, soak, windows]
     runs-on: ubuntu-latest
     timeout-minutes: 90
     # .ci/run installs Debian's packages, and the disk tests mount loop devices.
@@ -37,24 +37,22 @@ jobs:
         run: |
           apt-get update
           apt-get install -y --no-install-recommends bzip2 ca-certificates curl e2fsprogs gcc git iproute2 \
-            libc6-dev libatomic1 openjdk-17-jdk-headless openssl perl procps python3 systemd unzip
+            libc6-dev libatomic1 openssl perl procps python3 systemd unzip
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v4
         with:
-          fetch-depth: 0 # The upgrade and compatibility tests build the earlier releases.
+          fetch-depth: 0 # The upgrade test builds the latest release.
       - uses: actions/setup-java@v4
         with:
           distribution: temurin
-          java-version: |
-            25
-            17
+          java-version: 25
       - uses: actions/setup-node@v4
         with:
           node-version: 26
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
-      - run: JAVA_HOME_25="$JAVA_HOME_25_X64" .ci/run --strict ${{ matrix.job }}
+      - run: .ci/run --strict ${{ matrix.job }}
       - if: failure()
         uses: actions/upload-artifact@v4
         with:
@@ -62,16 +60,14 @@ jobs:
           path: |
             **/target/*-reports
             target/ci/*/*.log
-            target/compatibility/*/logs
 
   # The jobs of .ci/run need Linux, so the other systems run the default build.
   verify:
-    name: ${{ matrix.os }}, JDK ${{ matrix.java }}
+    name: ${{ matrix.os }}
     strategy:
       fail-fast: false
       matrix:
         os: [windows-latest, macos-latest]
-        java: [17, 25]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     steps:
@@ -79,7 +75,7 @@ jobs:
       - uses: actions/setup-java@v4
         with:
           distribution: temurin
-          java-version: ${{ matrix.java }}
+          java-version: 25
           cache: maven
       - uses: actions/setup-node@v4
         with:
@@ -88,5 +84,5 @@ jobs:
       - if: failure()
         uses: actions/upload-artifact@v4
         with:
-          name: reports-${{ matrix.os }}-${{ matrix.java }}
+          name: reports-${{ matrix.os }}
           path: '**/target/*-reports'

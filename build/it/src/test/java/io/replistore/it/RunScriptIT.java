@@ -31,12 +31,13 @@ class RunScriptIT {
   @BeforeEach
   void createRepository(@TempDir Path directory) throws Exception {
     repository = new ScriptRepository(directory);
-    repository.stub("jdk17/bin/javac", "echo javac 17");
     repository.stub("mvnw", MAVEN);
     repository.write(
         ".ci/lib/programs.sh", "programs=; install_programs() { :; }; newer_etcd_path() { :; }");
     repository.write("build/releases.txt", "0.1.0 abcdef0\n");
-    repository.write("build/compatibility/0.1.0.txt", "");
+    repository.write(
+        "README.md",
+        "```sh\n./mvnw -pl core demo # first\n./mvnw -pl core verify\n```\n```sh\nfalse\n```\n");
     for (String module : new String[] {"core", "tools/cli"}) {
       repository.write(module + "/pom.xml", "");
       repository.write(module + "/src/test/PutTest.java", "@Tag(\"stress\")");
@@ -46,9 +47,34 @@ class RunScriptIT {
   @Test
   void run_allPass_testsEachModuleAndShowsTheSlowestClasses() throws Exception {
     assertThat(repository.run(".ci/run"))
-        .contains("core is done", "tools/cli is done", "jdk17: passed")
+        .contains("core is done", "tools/cli is done", "default: passed")
         .containsPattern("\\d+ +- +io.PutTest")
-        .endsWith("2 passed, 0 failed\nexit 0");
+        .endsWith("3 passed, 0 failed\nexit 0");
+  }
+
+  @Test
+  void run_readmeHasCommands_runsThoseOfTheFirstBlockAsPrinted() throws Exception {
+    repository.shell(tests("echo $* >>target/calls") + ".ci/run");
+
+    assertThat(repository.shell("head -n 2 target/calls"))
+        .isEqualTo("-pl core demo\n-pl core verify");
+  }
+
+  @Test
+  void run_demoOfTheReadmeFails_fails() throws Exception {
+    assertThat(repository.run(tests("[ $3 != demo ]") + ".ci/run"))
+        .contains("default: readme-1 has FAILED")
+        .endsWith("exit 1");
+  }
+
+  @Test
+  void run_examplesOfTheReleaseDoNotCompile_fails() throws Exception {
+    repository.shell(
+        "echo 'compile_released_programs() { task programs-of-0.1.0 false; }' >>.ci/lib/releases.sh");
+
+    assertThat(repository.run(".ci/run"))
+        .contains("programs-of-0.1.0 has FAILED")
+        .endsWith("exit 1");
   }
 
   @Test
@@ -63,35 +89,9 @@ class RunScriptIT {
   }
 
   @Test
-  void strict_testIsForAnotherJdk_passes() throws Exception {
-    String skips =
-        tests("report surefire T t '<skipped message=\"Disabled on JRE version: 17\"/>'");
-
-    assertThat(repository.run(skips + ".ci/run --strict stress")).endsWith("exit 0");
-  }
-
-  @Test
   void run_releaseIsNotInTheClone_namesItAndFailsOnlyIfStrict() throws Exception {
     assertThat(repository.run(".ci/run")).contains("not in this clone").endsWith("exit 0");
-    assertThat(repository.run(".ci/run --strict jdk17")).endsWith("exit 1");
-  }
-
-  @Test
-  void run_testsOfAReleaseFail_fails() throws Exception {
-    repository.stub(".ci/compatibility", "exit 1");
-    repository.commit();
-    repository.shell(
-        """
-        commit=$(git rev-parse HEAD)
-        echo 0.1.0 $commit >build/releases.txt
-        mkdir -p target/ci/releases/$commit
-        """);
-
-    for (String job : new String[] {"jdk17", "compatibility"}) {
-      assertThat(repository.run(".ci/run " + job))
-          .contains(job + ": tests-of-0.1.0 has FAILED")
-          .endsWith("exit 1");
-    }
+    assertThat(repository.run(".ci/run --strict default")).endsWith("exit 1");
   }
 
   @Test
@@ -123,7 +123,9 @@ class RunScriptIT {
 
   @Test
   void run_buildFails_fails() throws Exception {
-    assertThat(repository.run("BUILD=false .ci/run")).contains("jdk17: FAILED").endsWith("exit 1");
+    assertThat(repository.run("BUILD=false .ci/run"))
+        .contains("default: FAILED")
+        .endsWith("exit 1");
   }
 
   @Test
@@ -198,14 +200,14 @@ class RunScriptIT {
 
   @Test
   void run_treeChangesDuringAJob_theNextJobPackagesAgain() throws Exception {
-    repository.shell(tests("touch edited") + "BUILD='echo >>target/builds' .ci/run jdk17 stress");
+    repository.shell(tests("touch edited") + "BUILD='echo >>target/builds' .ci/run default stress");
 
     assertThat(repository.shell("wc -l <target/builds")).isEqualTo("2");
   }
 
   @Test
   void run_twoJobs_packagesOnce() throws Exception {
-    repository.shell("BUILD='echo >>target/builds' .ci/run jdk17 stress");
+    repository.shell("BUILD='echo >>target/builds' .ci/run default stress");
 
     assertThat(repository.shell("wc -l <target/builds")).isEqualTo("1");
   }

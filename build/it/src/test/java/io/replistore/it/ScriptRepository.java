@@ -58,8 +58,6 @@ final class ScriptRepository {
             root.resolve("bin") + File.pathSeparator + System.getenv("PATH"),
             "JAVA_HOME",
             System.getProperty("java.home"),
-            "JAVA_HOME_17",
-            root.resolve("jdk17").toString(),
             "GIT_CONFIG_GLOBAL",
             "/dev/null");
     return Programs.run(List.of("bash", "-c", command), root, environment).strip();
