@@ -72,6 +72,6 @@ public final class SettingText {
       warnings.subList(WARNINGS_MAX, warnings.size()).clear();
       warnings.add("and " + more + " more; read the values to see all");
     }
-    return warnings;
+    return List.copyOf(warnings);
   }
 }
