@@ -48,6 +48,7 @@ public final class ReleasedData {
   static final String TYPED = "/typed/";
   static final String TTL_IN_SNAPSHOT = "/ttl/snapshot";
   static final String TTL_IN_LOG = "/ttl/log";
+  static final String LOCK = "held";
   static final String CONFIG = "/config/";
   static final String JOB = "election:billing:Billing.settle";
 
@@ -76,15 +77,27 @@ public final class ReleasedData {
       writeConditionally(store);
       store.kv().put(TTL_IN_LOG, "expires", o -> o.ttl(CENTURY));
       replaceADisk(cluster);
+      TestMember leader = cluster.leader();
+      Session session = leader.store().coordination().openSession(o -> o.ttl(CENTURY));
+      var _ = session.lock(LOCK).lock(Duration.ofMinutes(1));
       cluster.awaitConverged();
       Files.write(directory.resolve("content.txt"), content(store, revisions(store)));
-      cluster.leader().kill();
+      crash(leader, session, directory.resolve(leader.name()).resolve("staging/SESSIONS"));
     }
   }
 
   static TestCluster open(Path directory) {
-    return TestCluster.open(
-        o -> o.directory(directory).config(c -> c.snapshotEntries(SNAPSHOT_ENTRIES)));
+    return TestCluster.open(o ->
+        o.directory(directory)
+            .config(c -> c.snapshotEntries(SNAPSHOT_ENTRIES).revokesPredecessorSessions()));
+  }
+
+  /** A kill within the JVM empties the file of recorded sessions, which a real crash leaves. */
+  private static void crash(TestMember member, Session session, Path file) throws IOException {
+    String lease = "%016x".formatted(session.lease().value());
+    String recorded = await().until(() -> Files.readString(file), text -> text.contains(lease));
+    member.kill();
+    Files.writeString(file, recorded);
   }
 
   /** Leaves a member in its second incarnation, whose data came as a snapshot. */

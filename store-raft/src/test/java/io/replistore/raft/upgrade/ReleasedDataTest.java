@@ -7,6 +7,7 @@ import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.admin.Admin;
 import io.replistore.api.admin.JobSummary;
+import io.replistore.api.admin.LockKind;
 import io.replistore.api.codec.Codec;
 import io.replistore.api.config.ConfigView;
 import io.replistore.api.coordination.Claim;
@@ -64,6 +65,11 @@ class ReleasedDataTest {
       }
       if (Releases.isAtLeast(version, ReleasedRecipes.SINCE)) {
         new ReleasedRecipes(leader, () -> {}).assertUsable(version);
+      }
+      if (Releases.isAtLeast(version, "0.8.0")) {
+        assertThat(leader.coordination().admin().lock(LockKind.LOCK, ReleasedData.LOCK))
+            .as("the lock of a recorded session, which a copy of the directory must not revoke")
+            .isPresent();
       }
     }
     try (TestCluster again = ReleasedData.open(directory)) {
