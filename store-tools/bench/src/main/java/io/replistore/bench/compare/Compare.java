@@ -17,9 +17,8 @@ import java.util.stream.Collectors;
  *
  * <p>The tables are those of {@link Table} and {@link Scenario}, {@code FIRST_MINUTE}, {@code
  * FOOTPRINT}, {@code LOW_RATE}, {@code ROLLING_RESTART}, {@code OPEN_LOOP}, {@code REMOTE_STORE},
- * {@code TTL_KEYS} and {@code TTL_EXPIRY}; {@code ALL} stands for all of them. {@code TTL_UPGRADE}
- * needs 0.4.0 as the baseline. {@code DOCS} writes the latest results into the documentation:
- * {@code -Dcompare="ALL DOCS"} regenerates everything.
+ * {@code TTL_KEYS} and {@code TTL_EXPIRY}; {@code ALL} stands for all of them. {@code DOCS} writes
+ * the latest results into the documentation: {@code -Dcompare="ALL DOCS"} regenerates everything.
  *
  * <p>Options and their defaults: {@code settle=5000}, the milliseconds per workload in the warm-up
  * turns, which repeat until throughput stops rising, at most {@code turns=24} times; then {@code
@@ -42,10 +41,10 @@ import java.util.stream.Collectors;
  * ROLLING_RESTART.rate=20}, the puts/s of each caller.
  *
  * <p>The other tables also take only options with their prefix: {@code TTL_KEYS.keys=3000000},
- * {@code TTL_KEYS.rounds=5}, {@code TTL_EXPIRY.keys=3000000}, {@code TTL_EXPIRY.after=400000} and
- * {@code TTL_UPGRADE.keys=200000}; {@code FOOTPRINT.settle=35000} and {@code FOOTPRINT.time=15000};
- * {@code OPEN_LOOP.settle=6000} and {@code OPEN_LOOP.time=15000}; {@code REMOTE_STORE.settle=3000},
- * {@code REMOTE_STORE.time=1000}, {@code REMOTE_STORE.rounds=5} and {@code REMOTE_STORE.members=1}.
+ * {@code TTL_KEYS.rounds=5}, {@code TTL_EXPIRY.keys=3000000} and {@code TTL_EXPIRY.after=400000};
+ * {@code FOOTPRINT.settle=35000} and {@code FOOTPRINT.time=15000}; {@code OPEN_LOOP.settle=6000}
+ * and {@code OPEN_LOOP.time=15000}; {@code REMOTE_STORE.settle=3000}, {@code
+ * REMOTE_STORE.time=1000}, {@code REMOTE_STORE.rounds=5} and {@code REMOTE_STORE.members=1}.
  *
  * <p>{@code -Dbench.baseline=} names a directory with the jars of an earlier release, which {@code
  * targets=} and {@code systems=} call {@code BASELINE}.
@@ -163,7 +162,6 @@ public final class Compare {
       }
       case TtlExpiry.NAME ->
           save(word, TtlExpiry.measure(own(word, "keys", 3_000_000), own(word, "after", 400_000)));
-      case TtlUpgrade.NAME -> save(word, TtlUpgrade.measure(own(word, "keys", 200_000)));
       default -> measure(Table.valueOf(word));
     }
   }

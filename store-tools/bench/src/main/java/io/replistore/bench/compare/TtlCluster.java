@@ -17,19 +17,19 @@ final class TtlCluster implements AutoCloseable {
   private final String[] addresses = Place.in(scratch.path()).members(SIZE);
   private final ChildProcess[] members = new ChildProcess[SIZE];
 
-  TtlCluster(Deployment.Kind release) throws IOException {
-    startAll(release);
+  TtlCluster() throws IOException {
+    startAll();
   }
 
   /** Starts all members, and waits until each has written. */
-  void startAll(Deployment.Kind release) throws IOException {
+  void startAll() throws IOException {
     for (int member = 0; member < SIZE; member++) {
-      start(member, release);
+      start(member);
     }
     onEach(Request.PUT);
   }
 
-  void start(int member, Deployment.Kind release) throws IOException {
+  void start(int member) throws IOException {
     List<String> args = new ArrayList<>(List.of(scratch.path().toString(), addresses[member]));
     args.addAll(List.of(addresses));
     List<String> command =
@@ -37,7 +37,7 @@ final class TtlCluster implements AutoCloseable {
             List.of("-Xmx128m", "-Dorg.slf4j.simpleLogger.defaultLogLevel=error"),
             TtlMember.class,
             args);
-    members[member] = ChildProcess.interactive(release.withClassPath(command));
+    members[member] = ChildProcess.interactive(command);
   }
 
   ChildProcess process(int member) {

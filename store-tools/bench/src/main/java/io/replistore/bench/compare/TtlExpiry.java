@@ -18,7 +18,7 @@ final class TtlExpiry {
    */
   static String measure(long keys, long afterMillis) throws IOException, InterruptedException {
     long due = keys / 3;
-    try (TtlCluster cluster = new TtlCluster(Deployment.Kind.EMBEDDED)) {
+    try (TtlCluster cluster = new TtlCluster()) {
       long dueNanos = System.nanoTime() + afterMillis * 1_000_000;
       cluster.on(0, Request.FILL_TOGETHER, "/together/", due, afterMillis);
       cluster.on(0, Request.FILL, "/seen/", keys - due, Duration.ofDays(1).toMillis());

@@ -1,7 +1,5 @@
 package io.replistore.bench.compare;
 
-import static io.replistore.bench.compare.Deployment.Kind.EMBEDDED;
-
 import io.replistore.bench.compare.TtlMember.Request;
 import java.io.IOException;
 import java.time.Duration;
@@ -36,8 +34,8 @@ final class TtlKeysTable {
 
   /** Returns the table in Markdown. */
   static String measure(long keys, long rounds) throws IOException, InterruptedException {
-    try (TtlCluster plain = new TtlCluster(EMBEDDED);
-        TtlCluster expiring = new TtlCluster(EMBEDDED)) {
+    try (TtlCluster plain = new TtlCluster();
+        TtlCluster expiring = new TtlCluster()) {
       return new TtlKeysTable(plain, expiring, rounds).run(keys);
     }
   }
@@ -102,7 +100,7 @@ final class TtlKeysTable {
       cluster.process(member).close();
     }
     long began = System.nanoTime();
-    cluster.startAll(EMBEDDED);
+    cluster.startAll();
     add("restart of all members to their first puts, s", cluster, secondsSince(began));
   }
 
@@ -123,7 +121,7 @@ final class TtlKeysTable {
           cluster,
           cluster.on(survivor, Request.LATENESS) / 1e3);
     }
-    cluster.start(leader, EMBEDDED);
+    cluster.start(leader);
     cluster.on(leader, Request.PUT);
   }
 

@@ -2,8 +2,6 @@ package io.replistore.bench.compare;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.replistore.api.KeyRange;
-import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.coordination.Session;
 import io.replistore.api.error.IndeterminateException;
@@ -26,7 +24,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * A member of a {@link TtlCluster}, with default options but a longer timeout. It responds to each
@@ -56,15 +53,9 @@ final class TtlMember {
     /** Waits until the marked key expires, and returns how many ms late that was. */
     LATENESS,
     HEAP,
-    LEASES,
-    /** Counts the keys with a prefix that have a lease. */
-    LEASED_KEYS,
-    /** The hash at a revision. */
-    HASH,
     APPLIED_INDEX,
     LEADER,
-    LEAD,
-    FINALIZE
+    LEAD
   }
 
   private TtlMember(ReplicatedStore store) {
@@ -112,20 +103,12 @@ final class TtlMember {
         System.gc();
         yield ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
       }
-      case LEASES -> store.monitoring().leases();
-      case LEASED_KEYS -> retried(() -> leasedKeys(last));
-      case HASH -> retried(() -> Replistore.hash(store, Long.parseLong(last)));
       case APPLIED_INDEX -> store.status().appliedIndex();
       case LEADER -> Long.parseLong(store.cluster().leader().orElseThrow().name().substring(1));
       case LEAD -> {
         Replistore.lead(store, store.cluster().self());
         yield 0;
       }
-      case FINALIZE ->
-          retried(() -> {
-            store.cluster().finalizeUpgrade();
-            return 0;
-          });
     };
   }
 
@@ -161,12 +144,6 @@ final class TtlMember {
     }
     inFlight.forEach(CompletableFuture::join);
     return millis() - began;
-  }
-
-  private long leasedKeys(String prefix) {
-    try (Stream<KeyValue> keys = store.kv().stream(KeyRange.prefix(prefix))) {
-      return keys.filter(key -> !key.lease().isNone()).count();
-    }
   }
 
   private long putWhileExpiring(long leases) throws InterruptedException {
