@@ -44,8 +44,8 @@ public final class NativeLibrary {
   /**
    * Loads the library unless it is already loaded. After a failure, the next call retries.
    *
-   * @throws StorageException if the extraction directory is unusable; the message names the
-   *     directory
+   * @throws StorageException if the extraction directory is unusable, or native access is denied;
+   *     the message names the remedy
    */
   public static synchronized void load() {
     if (!isLoaded) {
@@ -84,6 +84,8 @@ public final class NativeLibrary {
               + " environment variable ROCKSDB_SHAREDLIB_DIR, or -Djava.io.tmpdir: "
               + e,
           e);
+    } catch (IllegalCallerException e) {
+      throw accessDenied(e);
     } catch (RuntimeException e) {
       throw new StorageException("rocksdbjni has no native library for this machine: " + e, e);
     } finally {
@@ -93,6 +95,15 @@ public final class NativeLibrary {
         delete(own);
       }
     }
+  }
+
+  private static StorageException accessDenied(IllegalCallerException cause) {
+    Module module = RocksDB.class.getModule();
+    return new StorageException(
+        "RocksDB needs native access, which the JVM denies; add --enable-native-access="
+            + (module.isNamed() ? module.getName() : "ALL-UNNAMED")
+            + " to the java command",
+        cause);
   }
 
   /**
@@ -141,6 +152,8 @@ public final class NativeLibrary {
       Path directory = NativeLibraryCache.directoryWith(library, name, scratch);
       RocksDB.loadLibrary(List.of(directory.toAbsolutePath().toString()));
       return true;
+    } catch (IllegalCallerException e) {
+      throw e; // Another copy would be denied too.
     } catch (IOException | UnsatisfiedLinkError | RuntimeException e) {
       log.debug("cannot use the cached RocksDB library; extracting a temporary copy", e);
       return false;

@@ -16,6 +16,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.rocksdb.RocksDB;
 
 /** Loading RocksDB's native library, which needs a new JVM each time. */
 class NativeLibraryTest {
@@ -50,6 +53,23 @@ class NativeLibraryTest {
             copy -> assertThat(copy).contains("/replistore-rocksdb-").endsWith("(deleted)"));
   }
 
+  @ParameterizedTest
+  @NeedsProcesses
+  @ValueSource(strings = {"ALL-UNNAMED", "rocksdbjni"})
+  void open_nativeAccessIsDenied_namesTheFlag(String module) throws Exception {
+    List<String> options = new ArrayList<>(List.of("--illegal-native-access=deny"));
+    if (!module.equals("ALL-UNNAMED")) {
+      URL jar = RocksDB.class.getProtectionDomain().getCodeSource().getLocation();
+      options.addAll(List.of("-p", Path.of(jar.toURI()).toString(), "--add-modules", module));
+    }
+
+    List<String> reported = run(NativeLibraryTest.class, temp.resolve("libraries"), options);
+
+    assertThat(reported.getLast())
+        .startsWith(StorageException.class.getName())
+        .contains("add --enable-native-access=" + module + " ");
+  }
+
   /** Loads the library twice, and prints its mapped files and any process reaper thread. */
   static final class TwoClassLoaders {
     public static void main(String[] args) throws Exception {
@@ -74,6 +94,11 @@ class NativeLibraryTest {
   }
 
   private List<String> run(Class<?> main, Path libraries) throws IOException, InterruptedException {
+    return run(main, libraries, List.of("--enable-native-access=ALL-UNNAMED"));
+  }
+
+  private List<String> run(Class<?> main, Path libraries, List<String> options)
+      throws IOException, InterruptedException {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     Path reported = temp.resolve("said");
     ProcessBuilder builder =
@@ -88,6 +113,7 @@ class NativeLibraryTest {
                 libraries.toString())
             .redirectOutput(reported.toFile())
             .redirectError(ProcessBuilder.Redirect.INHERIT);
+    builder.command().addAll(1, options);
     builder.environment().put("ROCKSDB_SHAREDLIB_DIR", libraries.toString());
     Process process = builder.start();
     try {
