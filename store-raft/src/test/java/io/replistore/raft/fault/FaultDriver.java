@@ -3,7 +3,9 @@ package io.replistore.raft.fault;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.replistore.api.Bytes;
 import io.replistore.api.Header;
+import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.StoreLimits;
@@ -13,6 +15,8 @@ import io.replistore.api.cluster.StoreStatus;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.kv.Op;
+import io.replistore.api.kv.RangeResult;
 import io.replistore.api.lease.Lease;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.api.lease.LeaseStatus;
@@ -21,18 +25,17 @@ import io.replistore.raft.RaftStore;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.upgrade.Application;
 import io.replistore.raft.upgrade.Application.Step;
-import io.replistore.raft.upgrade.Release;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
-import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -47,7 +50,10 @@ import org.assertj.core.util.Throwables;
  */
 public final class FaultDriver {
   static final String CLUSTER = "fault";
+  static final int KEYS_PER_ENTRY = 20;
 
+  private static final int VALUE_BYTES = 1_000;
+  private static final String FILLED = "/filled/";
   private static final int PORT_DEFAULT = 7400;
   private static final Duration PROGRESS = Duration.ofMillis(200);
 
@@ -59,36 +65,20 @@ public final class FaultDriver {
   private final LockRequests locks;
   private final Map<String, ExecutorService> clients = new ConcurrentHashMap<>();
   private final Map<String, Watcher> watchers = new ConcurrentHashMap<>();
-  private final Release release;
+  private final boolean isUpgraded;
 
-  /** Created on first use, because the earliest releases lack its API. */
+  /** Created on first use, because only a rolling upgrade needs it. */
   private Application application;
 
   private FaultDriver(PrintStream out, JsonNode config) {
     this.out = out;
     this.store = RaftStore.open(configOf(config));
-    release =
-        new Release(config.path("previous").asText(), config.path("upgraded").asBoolean(true));
-    if (!release.isThisVersion()) {
-      checkHasOnlyOneCore();
-    }
+    isUpgraded = config.path("upgraded").asBoolean(true);
     locks = new LockRequests(store, wire);
     replacing = new Replacing(store);
     replacing.start();
     if (joins(config)) {
       replacing.awaitVote();
-    }
-  }
-
-  /** Otherwise a member of a release could run this version's recipes without anyone noticing. */
-  private static void checkHasOnlyOneCore() {
-    List<URL> copies =
-        FaultDriver.class
-            .getClassLoader()
-            .resources("io/replistore/core/InMemoryStore.class")
-            .toList();
-    if (copies.size() != 1) {
-      throw new IllegalStateException("expected only the release's store-core, but got " + copies);
     }
   }
 
@@ -227,6 +217,12 @@ public final class FaultDriver {
       case "watch" -> watch(request, responded);
       case "cancel" -> cancel(request);
       case "application" -> runApplication(request);
+      case "fill" -> fill(request);
+      case "content" -> content();
+      case "close" -> {
+        store.close();
+        yield json.createObjectNode();
+      }
       case "lead" -> {
         store.cluster().transferLeadership(store.cluster().self());
         yield status();
@@ -247,7 +243,7 @@ public final class FaultDriver {
   private synchronized ObjectNode runApplication(JsonNode request) {
     try {
       if (application == null) {
-        application = new Application(store, release);
+        application = new Application(store, isUpgraded);
       }
       application.run(
           Step.valueOf(request.get("step").asText()),
@@ -256,8 +252,34 @@ public final class FaultDriver {
       return status();
     } catch (RuntimeException | AssertionError | LinkageError e) {
       // Only the message reaches the test.
+      String release = isUpgraded ? "this version" : "the release";
       throw new IllegalStateException("with " + release + ": " + Throwables.getStackTrace(e), e);
     }
+  }
+
+  /** Writes transactions of equal size, with values that do not compress. */
+  private ObjectNode fill(JsonNode request) {
+    int first = request.get("first").asInt();
+    Random random = new Random(first);
+    for (int entry = first; entry < first + request.get("entries").asInt(); entry++) {
+      List<Op> puts = new ArrayList<>();
+      for (int i = 0; i < KEYS_PER_ENTRY; i++) {
+        byte[] value = new byte[VALUE_BYTES];
+        random.nextBytes(value);
+        puts.add(Op.put(FILLED + "%06d/%02d".formatted(entry, i), Bytes.of(value)));
+      }
+      store.txn().then(puts).commit();
+    }
+    return stats();
+  }
+
+  /** Catches up, and reads all that {@link #fill} has written. */
+  private ObjectNode content() {
+    RangeResult filled = store.kv().range(KeyRange.prefix(FILLED), o -> o.countOnly());
+    return stats()
+        .put("keys", filled.count())
+        .put("hash", store.maintenance().hash(filled.revision()).hash())
+        .put("repairs", store.monitoring().repairs());
   }
 
   private ObjectNode head(Header header) {
@@ -280,9 +302,6 @@ public final class FaultDriver {
   }
 
   private ObjectNode backup(JsonNode request) {
-    if (!release.isAtLeast("0.2.0")) {
-      throw new InvalidArgumentException("op", "backup", "unsupported");
-    }
     return head(store.maintenance().backup(Path.of(request.get("file").asText())).header());
   }
 

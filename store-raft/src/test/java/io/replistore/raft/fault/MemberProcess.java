@@ -35,6 +35,7 @@ final class MemberProcess implements AutoCloseable {
           "-XX:+UseSerialGC",
           "-XX:TieredStopAtLevel=1",
           "-Xshare:auto",
+          "--enable-native-access=ALL-UNNAMED",
           // By default the JVM prints its warnings to stdout, where they would break the protocol.
           "-Xlog:all=off:stdout",
           "-Xlog:all=warning:stderr");

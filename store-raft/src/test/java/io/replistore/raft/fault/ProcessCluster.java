@@ -10,7 +10,6 @@ import io.replistore.core.LoopDisk;
 import io.replistore.core.LoopbackPorts;
 import io.replistore.history.Operation.Incarnation;
 import io.replistore.history.traffic.Endpoint;
-import java.io.File;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -20,8 +19,6 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Three members in separate processes, over loopback. They can be killed, or start with a released
@@ -34,9 +31,8 @@ final class ProcessCluster implements FaultCluster {
 
   private final ObjectMapper json = new ObjectMapper();
   private final Path root;
-  private final FaultRun run;
+  private final Optional<FaultRun> run;
   private final Map<String, LoopDisk> disks;
-  private final String previous;
   private final String released;
   private final Set<String> onRelease = new HashSet<>();
   private final Map<String, Integer> ports = new TreeMap<>();
@@ -44,30 +40,30 @@ final class ProcessCluster implements FaultCluster {
   private int incarnations;
 
   ProcessCluster(Path root, FaultRun run) {
-    this(root, run, Map.of(), "", "");
+    this(root, run, Map.of());
   }
 
   /**
    * @param disks the members' disks; if there are any, faults are power failures
    */
   ProcessCluster(Path root, FaultRun run, Map<String, LoopDisk> disks) {
-    this(root, run, disks, "", "");
+    this(root, Optional.of(run), disks, "");
   }
 
   /**
-   * Members that run the jars {@code released}, of the version {@code previous}, until they are
-   * upgraded.
+   * Members that run with the class path {@code released} until they are upgraded.
+   *
+   * @param run records their history, unless it is empty
    */
-  static ProcessCluster ofRelease(Path root, FaultRun run, String previous, String released) {
-    return new ProcessCluster(root, run, Map.of(), previous, released);
+  static ProcessCluster ofRelease(Path root, Optional<FaultRun> run, String released) {
+    return new ProcessCluster(root, run, Map.of(), released);
   }
 
   private ProcessCluster(
-      Path root, FaultRun run, Map<String, LoopDisk> disks, String previous, String released) {
+      Path root, Optional<FaultRun> run, Map<String, LoopDisk> disks, String released) {
     this.root = root;
     this.run = run;
     this.disks = disks;
-    this.previous = previous;
     this.released = released;
     List<Integer> free = LoopbackPorts.free(SIZE);
     for (int i = 0; i < SIZE; i++) {
@@ -85,36 +81,21 @@ final class ProcessCluster implements FaultCluster {
     }
   }
 
+  Path dataDirectory(String name) {
+    return (disks.containsKey(name) ? disks.get(name).root() : root.resolve(name)).resolve("data");
+  }
+
   private MemberProcess launch(String name) {
-    Path data =
-        disks.containsKey(name)
-            ? disks.get(name).root().resolve("data")
-            : root.resolve(name).resolve("data");
-    ObjectNode config = peer(name).put("data", data.toString());
+    ObjectNode config = peer(name).put("data", dataDirectory(name).toString());
     if (!released.isEmpty()) {
       // The application does not retry, so its requests must outlast the stalls of a busy machine.
       config.put("request_ms", 60_000).put("election_ms", 2_000);
-      config.put("previous", previous).put("upgraded", !onRelease.contains(name));
+      config.put("upgraded", !onRelease.contains(name));
     }
     ArrayNode peers = config.putArray("peers");
     ports.keySet().forEach(peer -> peers.add(peer(peer)));
-    String classPath = onRelease.contains(name) ? classPathOfRelease() : THIS_VERSION;
+    String classPath = onRelease.contains(name) ? released : THIS_VERSION;
     return new MemberProcess(classPath, config, root.resolve(name), root.resolve(name + ".log"));
-  }
-
-  /**
-   * The release's jars take precedence over this version, which supplies the driver. This version's
-   * store-core is left out, because its classes would stand in for those that have moved since.
-   */
-  private String classPathOfRelease() {
-    Stream<String> rest =
-        Stream.of(THIS_VERSION.split(File.pathSeparator)).filter(entry -> !isCore(entry));
-    return Stream.concat(Stream.of(released), rest).collect(Collectors.joining(File.pathSeparator));
-  }
-
-  private static boolean isCore(String entry) {
-    return entry.contains("store-core")
-        && !Path.of(entry).getFileName().toString().contains("test");
   }
 
   private ObjectNode peer(String name) {
@@ -146,11 +127,11 @@ final class ProcessCluster implements FaultCluster {
           new ProcessEndpoint(new Incarnation(name, ++incarnations), process);
       open.put(name, endpoint);
       process.awaitReady();
-      run.wholeWatches().opened(endpoint);
+      run.ifPresent(recording -> recording.wholeWatches().opened(endpoint));
     });
   }
 
-  private void kill(String name) {
+  void kill(String name) {
     ProcessEndpoint endpoint = open.remove(name);
     if (endpoint != null) {
       LoopDisk disk = disks.get(name);
@@ -158,7 +139,7 @@ final class ProcessCluster implements FaultCluster {
         disk.losePower();
       }
       endpoint.kill();
-      run.recorder().lost(endpoint);
+      run.ifPresent(recording -> recording.recorder().lost(endpoint));
       if (disk != null) {
         disk.restorePower();
       }

@@ -77,6 +77,29 @@ final class ProcessEndpoint implements Endpoint {
     local(requests.named("lead"));
   }
 
+  /** Writes that many log entries of 20 KB, and returns the number of snapshots made so far. */
+  long fill(int first, int entries) {
+    ObjectNode request = requests.named("fill").put("first", first).put("entries", entries);
+    return local(request, STEP_TIMEOUT).get("snapshots_made").asLong();
+  }
+
+  /** What a member holds once it has caught up, and what it took to get there since its start. */
+  record Content(long keys, long hash, long snapshotsInstalled, long repairs) {}
+
+  Content content() {
+    JsonNode content = local(requests.named("content"), STEP_TIMEOUT);
+    return new Content(
+        content.get("keys").asLong(),
+        content.get("hash").asLong(),
+        content.get("snapshots_installed").asLong(),
+        content.get("repairs").asLong());
+  }
+
+  /** Closes the store gracefully, and leaves its process running. */
+  void closeStore() {
+    local(requests.named("close"), STEP_TIMEOUT);
+  }
+
   /** Runs a step of the {@link Application} in this member's process. */
   void run(Step step, int turn, Path backups) {
     ObjectNode request =

@@ -33,14 +33,6 @@ final class Rollout {
     backups = directory;
   }
 
-  /** Upgrades all members. */
-  void up() {
-    for (String member : members) {
-      switchRelease(member);
-      transferLeadershipAfter(member);
-    }
-  }
-
   /** Upgrades, rolls back and upgrades again, while each member runs the {@link Application}. */
   void upBackAndUp() {
     switchAll();
@@ -50,7 +42,6 @@ final class Rollout {
     }
     switchAll();
     switchAll();
-    request(members.get(0), Step.FINISH);
   }
 
   private void switchAll() {

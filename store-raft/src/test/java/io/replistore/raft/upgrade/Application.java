@@ -1,7 +1,5 @@
 package io.replistore.raft.upgrade;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.backup.ScheduledBackups;
 import io.replistore.core.Backup;
@@ -28,35 +26,28 @@ public final class Application {
   /** The prefix of all its keys. */
   public static final String PREFIX = "/application/";
 
-  /** Whether the holder runs this version. */
-  private static final String HOLDER = PREFIX + "holder";
-
-  private static final String CONTENDED = PREFIX + "contended/";
-
   /** What a test can request. */
   public enum Step {
-    /** Takes a turn at each {@link StoredState} that this member's release has. */
+    /** Takes a turn at each {@link StoredState}. */
     ADVANCE,
-    /** Holds each {@link HeldState} that this member's release has, until {@link #RELEASE}. */
+    /** Holds each {@link HeldState}, until {@link #RELEASE}. */
     HOLD,
-    /** Contends for what another member holds, if both releases have it. */
+    /** Contends for what another member holds. */
     CONTEND,
     /** Schedules full and incremental backups to the folder until {@link #RELEASE}. */
     SCHEDULE_BACKUPS,
     RELEASE,
     /** Verifies the backups in the folder, restores them to a new cluster, and advances that. */
-    RESTORE,
-    /** Checks that members have contended for each {@link HeldState}. */
-    FINISH
+    RESTORE
   }
 
   private final ReplicatedStore store;
-  private final Release release;
+  private final boolean isUpgraded;
   private final List<Runnable> held = new CopyOnWriteArrayList<>();
 
-  public Application(ReplicatedStore store, Release release) {
+  public Application(ReplicatedStore store, boolean isUpgraded) {
     this.store = store;
-    this.release = release;
+    this.isUpgraded = isUpgraded;
     Awaitility.doNotCatchUncaughtExceptionsByDefault();
     Awaitility.setDefaultTimeout(Turn.TIMEOUT);
     Awaitility.setDefaultPollDelay(Duration.ZERO);
@@ -72,7 +63,6 @@ public final class Application {
       case SCHEDULE_BACKUPS -> scheduleBackups(backups);
       case RELEASE -> release();
       case RESTORE -> restore(backups, turn);
-      case FINISH -> finish();
     }
   }
 
@@ -83,12 +73,12 @@ public final class Application {
   }
 
   private Turn turn(ReplicatedStore member, Enum<?> feature, int number) {
-    return new Turn(member.namespace(PREFIX + feature + "/"), number, release);
+    return new Turn(member.namespace(PREFIX + feature + "/"), number, isUpgraded);
   }
 
   private void advance(ReplicatedStore member, int number) {
     concurrently(
-        Stream.of(StoredState.values()).filter(state -> release.isAtLeast(state.since)),
+        Stream.of(StoredState.values()),
         state -> {
           try (Turn turn = turn(member, state, number)) {
             state.advance(turn);
@@ -97,9 +87,8 @@ public final class Application {
   }
 
   private void hold(int number) {
-    store.kv().put(HOLDER, Boolean.toString(release.isThisVersion()));
     concurrently(
-        heldBy(release),
+        Stream.of(HeldState.values()),
         state -> {
           Turn turn = turn(store, state, number);
           held.add(turn::close);
@@ -108,27 +97,13 @@ public final class Application {
   }
 
   private void contend(int number) {
-    boolean isHolderUpgraded = Boolean.parseBoolean(store.kv().get(HOLDER).utf8());
-    Release older = isHolderUpgraded ? release : new Release(release.previous(), false);
     concurrently(
-        heldBy(older),
+        Stream.of(HeldState.values()),
         state -> {
           try (Turn turn = turn(store, state, number)) {
             state.contend(turn);
           }
-          store.kv().put(CONTENDED + state, "");
         });
-  }
-
-  private static Stream<HeldState> heldBy(Release release) {
-    return Stream.of(HeldState.values()).filter(state -> release.isAtLeast(state.since));
-  }
-
-  private void finish() {
-    assertThat(HeldState.values())
-        .filteredOn(state -> !store.kv().get(CONTENDED + state).exists())
-        .as("never contended for")
-        .isEmpty();
   }
 
   private void release() {

@@ -151,8 +151,8 @@ enum HeldState {
       }
     }
   },
-  /** Workers of different releases divide the items differently, and must still get each once. */
-  WORKER("0.5.0") {
+  /** Workers of both releases share the items, and must get each once. */
+  WORKER {
     private static final int ITEMS = 12;
 
     @Override
@@ -183,7 +183,7 @@ enum HeldState {
     }
   },
   /** The holder owns the job until the contender requests it, and then hands it over. */
-  JOB("0.6.0") {
+  JOB {
     @Override
     void hold(Turn turn) {
       CompletableFuture<ScheduledJob> job = new CompletableFuture<>();
@@ -251,17 +251,6 @@ enum HeldState {
           .isInstanceOf(KeyExistsException.class);
     }
   };
-
-  /** The first release that has the feature. */
-  final String since;
-
-  HeldState() {
-    this(Release.OLDEST_FOR_ROLLBACK);
-  }
-
-  HeldState(String since) {
-    this.since = since;
-  }
 
   abstract void hold(Turn turn);
 

@@ -50,9 +50,8 @@ import java.util.stream.IntStream;
  * were restored from their backups, take turns: each checks what the previous turn left, and leaves
  * something for the next.
  *
- * <p>Add a constant for each feature that stores something new, with the release that introduces
- * it. Earlier releases skip their turns. To call newer API within a turn, check {@link
- * Turn#release}.
+ * <p>Add a constant for each feature that stores something new. To call API that the latest release
+ * lacks, check {@link Turn#isUpgraded}.
  */
 enum StoredState {
   KEY_TTL {
@@ -158,7 +157,7 @@ enum StoredState {
     }
   },
   /** Closing the worker interrupts each item's handler, and the next turn completes the item. */
-  INTERRUPTED_DELIVERY("0.5.0") {
+  INTERRUPTED_DELIVERY {
     @Override
     void advance(Turn turn) {
       KeyValueStore kv = turn.store().kv();
@@ -168,9 +167,7 @@ enum StoredState {
             queue,
             kv.get("last").utf8(),
             claim -> {
-              if (turn.release().bothAreAtLeast("0.7.0")) {
-                assertThat(claim.deliveries()).as("with the forgiven one").isEqualTo(2);
-              }
+              assertThat(claim.deliveries()).as("with the forgiven one").isEqualTo(2);
               claim.complete();
             });
       }
@@ -211,26 +208,20 @@ enum StoredState {
 
         long changed = view.change(edit -> edit.put("turn", turn.value())).revision().value();
         kv.put("c/turn", "invalid");
-        boolean isInHistory = turn.release().isAtLeast("0.6.0");
-        String copies =
-            isInHistory ? "/coordination-history/config/c%2F/valid/" : "/coordination/config/";
+        String copies = "/coordination-history/config/c%2F/valid/";
         await()
             .until(() ->
                 kv.range(KeyRange.prefix(copies)).keyValues().stream()
                     .anyMatch(copy -> copy.modRevision().value() > changed));
-        if (isInHistory && !turn.release().bothAreAtLeast("0.6.0")) {
-          // A step of the rollback: earlier releases do not find that copy in the history.
-          kv.put("c/turn", turn.value());
-        }
       }
     }
   },
   /** Leaves 0 as the value, and the turn's number plus 1 and its author only in the history. */
-  CONFIG_HISTORY("0.5.0") {
+  CONFIG_HISTORY {
     @Override
     void advance(Turn turn) {
       KeyValueStore kv = turn.store().kv();
-      String author = turn.release().isAtLeast("0.6.0") ? "Zoë " + turn.value() : "";
+      String author = "Zoë " + turn.value();
       Admin admin = turn.recipes().admin(o -> o.user(author));
       Bytes prefix = Bytes.utf8(ReleasedData.CONFIG);
       String limit = Integer.toString(turn.number() + 1);
@@ -241,24 +232,18 @@ enum StoredState {
           admin.revert(prefix, previous.revision());
           assertThat(kv.get(ReleasedData.CONFIG + "limit").utf8()).isEqualTo(kv.get("last").utf8());
         }
-        if (turn.release().isAtLeast("0.6.0")) {
-          admin.change(prefix, admin.values(prefix).revision(), edit -> edit.put("limit", limit));
-        } else {
-          view.change(edit -> edit.put("limit", limit));
-        }
+        admin.change(prefix, admin.values(prefix).revision(), edit -> edit.put("limit", limit));
         view.change(edit -> edit.put("limit", "0"));
       }
       kv.put("last", limit);
       kv.put("author", author);
-      if (turn.release().bothAreAtLeast("0.6.0")) {
-        assertThat(kv.get("/coordination-history/config/%2Fconfig%2F/head.txt").exists())
-            .as("a text history")
-            .isTrue();
-      }
+      assertThat(kv.get("/coordination-history/config/%2Fconfig%2F/head.txt").exists())
+          .as("a text history")
+          .isTrue();
     }
   },
   /** Only this version writes, because that takes internal classes. */
-  JOB_RECORD("0.5.0") {
+  JOB_RECORD {
     @Override
     void advance(Turn turn) {
       KeyValueStore kv = turn.store().kv();
@@ -266,14 +251,14 @@ enum StoredState {
         JobSummary job = job(turn).orElseThrow();
         assertThat(job.lastFailure().orElseThrow().instance()).isEqualTo(kv.get("last").utf8());
       }
-      if (turn.release().isThisVersion()) {
+      if (turn.isUpgraded()) {
         ReleasedData.recordJob(turn.store(), turn.value());
         kv.put("last", turn.value());
       }
     }
   },
   /** The job runs only once. Each later owner counts a longer interval from that run. */
-  JOB_INTERVAL("0.6.0") {
+  JOB_INTERVAL {
     @Override
     void advance(Turn turn) {
       SharedCounter runs = turn.recipes().counter("runs");
@@ -294,7 +279,7 @@ enum StoredState {
     }
   },
   /** Each turn dismisses the failed run of the previous turn, and leaves another. */
-  JOB_FAILURES("0.6.0") {
+  JOB_FAILURES {
     @Override
     void advance(Turn turn) {
       KeyValueStore kv = turn.store().kv();
@@ -318,7 +303,7 @@ enum StoredState {
     }
   },
   /** The job runs only in its first turn. Each later turn changes the number of partitions. */
-  JOB_PARTITIONS("0.7.0") {
+  JOB_PARTITIONS {
     @Override
     void advance(Turn turn) {
       KeyValueStore kv = turn.store().kv();
@@ -371,17 +356,6 @@ enum StoredState {
           .isEqualTo(IntStream.rangeClosed(0, turn.number()).mapToObj(Integer::toString).toList());
     }
   };
-
-  /** The first release that has the feature. */
-  final String since;
-
-  StoredState() {
-    this(Release.OLDEST_FOR_ROLLBACK);
-  }
-
-  StoredState(String since) {
-    this.since = since;
-  }
 
   abstract void advance(Turn turn);
 

@@ -19,14 +19,14 @@ final class Turn implements AutoCloseable {
 
   private final ReplicatedStore store;
   private final int number;
-  private final Release release;
+  private final boolean isUpgraded;
   private final Deque<Runnable> resources = new ConcurrentLinkedDeque<>();
   private Session session;
 
-  Turn(ReplicatedStore store, int number, Release release) {
+  Turn(ReplicatedStore store, int number, boolean isUpgraded) {
     this.store = store;
     this.number = number;
-    this.release = release;
+    this.isUpgraded = isUpgraded;
   }
 
   /** The feature's own namespace. */
@@ -47,9 +47,9 @@ final class Turn implements AutoCloseable {
     return session;
   }
 
-  /** What the member runs. */
-  Release release() {
-    return release;
+  /** Whether the member runs this version, and not the latest release. */
+  boolean isUpgraded() {
+    return isUpgraded;
   }
 
   int number() {
