@@ -58,7 +58,7 @@
 
     <!-- Runtime dependencies of consumers. -->
     <slf4j.version>2.0.20</slf4j.version>
-    <rocksdb.version>9.11.2</rocksdb.version>
+    <rocksdb.version>11.14.0</rocksdb.version>
     <caffeine.version>3.3.1</caffeine.version>
     <!-- Inside both kernels, relocated. protoc has the version of its library. -->
     <netty.version>4.2.22.Final</netty.version>

@@ -69,10 +69,8 @@ final class LogOptions {
     StorageOptionsFactory.registerRocksDBTableFormatConfig(
         RocksDBLogStorage.class,
         // The log is read sequentially and mostly from memory, so the log needs no cache.
-        new BlockBasedTableConfig()
-            .setFormatVersion(RocksDbOptions.TABLE_FORMAT_VERSION)
-            .setBlockSize(BLOCK_BYTES)
-            .setNoBlockCache(true));
+        // ReportingLogStorage pins the format, because jraft copies only some of these options.
+        new BlockBasedTableConfig().setBlockSize(BLOCK_BYTES).setNoBlockCache(true));
   }
 
   private LogOptions() {}

@@ -6,6 +6,7 @@ import io.replistore.core.internal.store.storage.rocksdb.LiveFiles;
 import io.replistore.core.internal.store.storage.rocksdb.NativePaths;
 import io.replistore.core.internal.store.storage.rocksdb.RecordFiles;
 import io.replistore.core.internal.store.storage.rocksdb.RocksDbFailures;
+import io.replistore.core.internal.store.storage.rocksdb.TableFormat;
 import io.replistore.raft.internal.io.jraft.MemberDisk;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogEntry;
 import io.replistore.raft.shaded.alipay.sofa.jraft.error.LogEntryCorruptedException;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.LiveFileMetaData;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
@@ -44,6 +46,11 @@ class ReportingLogStorage extends RocksDBLogStorage {
     this.directory = Path.of(uri);
     this.files = new LiveFiles(directory);
     this.listener = listener;
+  }
+
+  @Override
+  protected BlockBasedTableConfig adjustTableFormat(BlockBasedTableConfig config) {
+    return TableFormat.pin(config);
   }
 
   /** Called once RocksDB can safely read the files, and before opening changes them. */

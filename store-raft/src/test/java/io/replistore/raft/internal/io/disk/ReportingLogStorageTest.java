@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreException;
-import io.replistore.core.internal.store.storage.rocksdb.RocksDbOptions;
 import io.replistore.raft.internal.io.jraft.MemberDisk;
 import io.replistore.raft.shaded.alipay.sofa.jraft.conf.ConfigurationManager;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.EnumOutter.EntryType;
@@ -311,7 +310,7 @@ class ReportingLogStorageTest {
     List<Path> tables = filesOf(crashed, ".sst");
     assertThat(tables).isNotEmpty();
     for (Path table : tables) {
-      assertThat(formatOf(table)).isEqualTo(RocksDbOptions.TABLE_FORMAT_VERSION);
+      assertThat(formatOf(table)).isEqualTo(5);
     }
   }
 

@@ -21,12 +21,6 @@ public record RocksDbOptions(
     int maxBackgroundJobs,
     int maxOpenFiles,
     boolean isOnSmallVolume) {
-  /**
-   * The table format of every database, including the Raft log's. Pinned so that a newer RocksDB
-   * keeps writing files that an older RocksDB can read.
-   */
-  public static final int TABLE_FORMAT_VERSION = 5;
-
   /** The step in which every database's manifest grows on disk. RocksDB's default is 4 MiB. */
   public static final long MANIFEST_PREALLOCATION_BYTES = 64 << 10;
 

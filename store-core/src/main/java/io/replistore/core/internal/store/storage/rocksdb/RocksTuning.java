@@ -162,8 +162,7 @@ final class RocksTuning {
             new LRUCache(
                 options.blockCacheBytes(), CACHE_SHARD_BITS, false, CACHE_HIGH_PRIORITY_RATIO));
     Filter filter = handles.own(new BloomFilter(BLOOM_BITS_PER_KEY));
-    return new BlockBasedTableConfig()
-        .setFormatVersion(RocksDbOptions.TABLE_FORMAT_VERSION)
+    return TableFormat.pin(new BlockBasedTableConfig())
         .setBlockSize(BLOCK_BYTES)
         .setBlockCache(cache)
         .setFilterPolicy(filter)
