@@ -1,0 +1,149 @@
+// Compiles a release's examples, and the Java blocks of its manual, against the packaged modules of
+// the working directory. The argument is a directory with that release's sources and pages.
+
+import module java.compiler;
+
+static final Path INTENDED = Path.of("build/intended-breaks.txt");
+static final Pattern JAVA_BLOCK = Pattern.compile("(?ms)^ *```java\n(.*?)^ *```");
+
+/** A line of {@link #INTENDED}. */
+record Break(String file, String error, String upgradeStep) {
+  boolean matches(Diagnostic<? extends JavaFileObject> found) {
+    return path(found).endsWith(file) && found.getMessage(Locale.ROOT).contains(error);
+  }
+}
+
+void main(String[] args) throws IOException {
+  Path release = Path.of(args[0]).toAbsolutePath();
+  Map<Path, BitSet> documented = documentedLines(release);
+  List<Diagnostic<? extends JavaFileObject>> errors =
+      compile(release, documented.keySet()).stream()
+          .filter(found -> found.getKind() == Diagnostic.Kind.ERROR)
+          .filter(found -> documented.containsKey(path(found)))
+          .filter(found -> documented.get(path(found)).get((int) found.getLineNumber()))
+          .toList();
+
+  List<Break> intended = intendedBreaks();
+  List<String> problems = new ArrayList<>();
+  errors.stream()
+      .filter(error -> intended.stream().noneMatch(each -> each.matches(error)))
+      .forEach(error -> problems.add(error.toString().replace(release + "/", "")));
+  intended.stream()
+      .filter(each -> errors.stream().noneMatch(each::matches))
+      .forEach(each -> problems.add("no error matches " + each));
+
+  problems.forEach(IO::println);
+  IO.println("%d sources, %d errors".formatted(documented.size(), errors.size()));
+  if (!problems.isEmpty()) {
+    IO.println("Restore the API, or list each intended error with its upgrade step in " + INTENDED);
+    System.exit(1);
+  }
+}
+
+/**
+ * The lines that must compile: whole examples, and the Java blocks in other sources. The rest of
+ * those sources, and some tests of the examples, use internal classes, which may change freely.
+ */
+Map<Path, BitSet> documentedLines(Path release) throws IOException {
+  Map<Path, List<String>> sources = new TreeMap<>();
+  Map<Path, BitSet> documented = new TreeMap<>();
+  for (Path file : find(release, "**.java")) {
+    String text = Files.readString(file);
+    sources.put(file, stripped(text));
+    if (file.startsWith(release.resolve("store-examples")) && !text.contains(".internal.")) {
+      documented.computeIfAbsent(file, _ -> new BitSet()).set(1, sources.get(file).size() + 1);
+    }
+  }
+  for (Path page : find(release, "**.md")) {
+    for (MatchResult match : JAVA_BLOCK.matcher(Files.readString(page)).results().toList()) {
+      List<String> block = stripped(match.group(1));
+      Path file =
+          Stream.concat(documented.keySet().stream(), sources.keySet().stream())
+              .filter(source -> Collections.indexOfSubList(sources.get(source), block) >= 0)
+              .findFirst()
+              .orElseThrow(
+                  () -> new IllegalStateException("no source has " + block + " of " + page));
+      int first = Collections.indexOfSubList(sources.get(file), block) + 1;
+      documented.computeIfAbsent(file, _ -> new BitSet()).set(first, first + block.size());
+    }
+  }
+  return documented;
+}
+
+/** Takes the helpers of tests from the release, and nothing else. */
+List<Diagnostic<? extends JavaFileObject>> compile(Path release, Set<Path> sources)
+    throws IOException {
+  JavaCompiler javac = ToolProvider.getSystemJavaCompiler();
+  DiagnosticCollector<JavaFileObject> found = new DiagnosticCollector<>();
+  try (StandardJavaFileManager files = javac.getStandardFileManager(null, null, null)) {
+    List<Path> helpers = new ArrayList<>(find(release, "**/src/test/java"));
+    helpers.removeIf(root -> Files.exists(root.resolve("module-info.java")));
+    files.setLocationFromPaths(StandardLocation.SOURCE_PATH, helpers);
+    files.setLocationFromPaths(StandardLocation.CLASS_PATH, classPath());
+    // Checks all types and exceptions, even after an error, and writes no classes.
+    List<String> options =
+        List.of(
+            "-proc:none",
+            "-Xmaxerrs",
+            "100000",
+            "--should-stop=ifError=FLOW",
+            "--should-stop=ifNoError=FLOW");
+    javac
+        .getTask(null, files, found, options, null, files.getJavaFileObjectsFromPaths(sources))
+        .call();
+  }
+  return found.getDiagnostics();
+}
+
+/** This version's jars, and the libraries of its integrations and examples. */
+Set<Path> classPath() throws IOException {
+  Set<Path> jars =
+      new LinkedHashSet<>(find(Path.of("store-integrations"), 3, "**/target/store-*.jar"));
+  for (String modules : List.of("store-examples", "store-integrations")) {
+    for (Path list : find(Path.of(modules), 3, "**/target/dependencies.path")) {
+      Stream.of(Files.readString(list).strip().split(File.pathSeparator))
+          .map(Path::of)
+          .forEach(jars::add);
+    }
+  }
+  jars.removeIf(jar -> jar.toString().matches("|.*-(testkit|sources|javadoc)\\.jar"));
+  return jars;
+}
+
+List<Break> intendedBreaks() throws IOException {
+  List<Break> breaks = new ArrayList<>();
+  for (String line : Files.readAllLines(INTENDED)) {
+    if (!line.isBlank() && !line.startsWith("#")) {
+      String[] fields = line.strip().split(" +\\| +");
+      if (fields.length != 3) {
+        throw new IllegalStateException("expected a file, an error and an upgrade step: " + line);
+      }
+      breaks.add(new Break(fields[0], fields[1], fields[2]));
+    }
+  }
+  return breaks;
+}
+
+static Path path(Diagnostic<? extends JavaFileObject> found) {
+  if (found.getSource() == null) {
+    throw new IllegalStateException("the compiler has failed: " + found);
+  }
+  return Path.of(found.getSource().toUri());
+}
+
+static List<String> stripped(String text) {
+  return text.lines().map(String::strip).toList();
+}
+
+static List<Path> find(Path root, String glob) throws IOException {
+  return find(root, Integer.MAX_VALUE, glob);
+}
+
+static List<Path> find(Path root, int depth, String glob) throws IOException {
+  try (Stream<Path> files = Files.walk(root, depth)) {
+    return files
+        .filter(root.getFileSystem().getPathMatcher("glob:" + glob)::matches)
+        .sorted()
+        .toList();
+  }
+}
