@@ -257,7 +257,10 @@ public final class FaultDriver {
     }
   }
 
-  /** Writes transactions of equal size, with values that do not compress. */
+  /**
+   * Writes log entries of equal size, each larger than a block of a table. Concurrent writes would
+   * be batched into irregular entries.
+   */
   private ObjectNode fill(JsonNode request) {
     int first = request.get("first").asInt();
     Random random = new Random(first);

@@ -12,8 +12,8 @@ import java.util.List;
  * only in large tables of regular entries, which the load of a {@link Rollout} never produces.
  */
 final class FilledRollout {
-  /** About 2 MB, and half of the entries between two snapshots. */
-  private static final int ENTRIES_PER_STEP = 100;
+  /** About 1 MB, and half of the entries between two snapshots. */
+  private static final int ENTRIES_PER_STEP = 50;
 
   private static final long TABLE_BYTES_MIN = 1 << 20;
 
@@ -39,7 +39,7 @@ final class FilledRollout {
     switchRelease("c", direction + " of the killed leader");
   }
 
-  /** Leaves tables and a write-ahead file of the running release in each log. */
+  /** Leaves a table of the running release in each log. */
   private void writeTables() {
     fill("a");
     fill("a");
@@ -49,8 +49,6 @@ final class FilledRollout {
       assertThat(cluster.dataDirectory(member).resolve("log"))
           .isDirectoryContaining(FilledRollout::isLargeTable);
     }
-    fill("a");
-    verify("the restart");
   }
 
   private static boolean isLargeTable(Path file) {

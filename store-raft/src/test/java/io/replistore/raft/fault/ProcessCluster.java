@@ -90,7 +90,7 @@ final class ProcessCluster implements FaultCluster {
     if (!released.isEmpty()) {
       // The application does not retry, so its requests must outlast the stalls of a busy machine.
       config.put("request_ms", 60_000).put("election_ms", 2_000);
-      config.put("upgraded", !onRelease.contains(name));
+      config.put("snapshot_every", 100).put("upgraded", !onRelease.contains(name));
     }
     ArrayNode peers = config.putArray("peers");
     ports.keySet().forEach(peer -> peers.add(peer(peer)));
