@@ -68,6 +68,6 @@ final class CipherSuites {
       throw new UsageException(
           "--" + FLAG + " must include one of " + String.join(", ", SPOKEN), FLAG);
     }
-    return unwanted;
+    return List.copyOf(unwanted);
   }
 }

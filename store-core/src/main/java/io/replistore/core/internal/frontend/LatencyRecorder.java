@@ -176,6 +176,7 @@ public final class LatencyRecorder implements TimingListener, RequestTimings {
       return begun(() -> listener.onAcquisitionBegun(kind, name));
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private TimingListener begun(Supplier<TimingListener> call) {
       try {
         TimingListener reported = call.get();

@@ -67,6 +67,7 @@ final class ServerTls {
     };
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private SslContext context() {
     SSLContext source = config.contexts().get();
     Known known = last;

@@ -80,7 +80,7 @@ public final class Authorizer {
       Message request, Caller caller, Permit permit, Supplier<CompletableFuture<A>> action) {
     try {
       CompletableFuture<Boolean> admitted = admit(request, caller, permit);
-      if (admitted == Permit.GRANTED) {
+      if (Permit.GRANTED.equals(admitted)) {
         return action.get();
       }
       CancellableFuture<A> response = CancellableFuture.of(admitted).then(passed -> action.get());
@@ -112,7 +112,7 @@ public final class Authorizer {
       return permit.refresh(caller.timeout());
     }
     CompletableFuture<Boolean> first = permit.check(authenticator.users().now());
-    if (first == Permit.GRANTED) {
+    if (Permit.GRANTED.equals(first)) {
       return first;
     }
     CancellableFuture<Boolean> second =

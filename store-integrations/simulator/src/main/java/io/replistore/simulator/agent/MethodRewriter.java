@@ -52,14 +52,11 @@ final class MethodRewriter {
 
   void rewrite() {
     for (AbstractInsnNode instruction : code.toArray()) {
-      if (instruction instanceof MethodInsnNode call) {
-        rewriteCall(call);
-      } else if (instruction instanceof FieldInsnNode field) {
-        rewriteField(field);
-      } else if (instruction instanceof InvokeDynamicInsnNode lambda) {
-        rewriteReference(lambda);
-      } else {
-        rewriteMonitor(instruction);
+      switch (instruction) {
+        case MethodInsnNode call -> rewriteCall(call);
+        case FieldInsnNode field -> rewriteField(field);
+        case InvokeDynamicInsnNode lambda -> rewriteReference(lambda);
+        default -> rewriteMonitor(instruction);
       }
     }
     // A future would otherwise run its dependent stages in a killed process.
@@ -198,7 +195,7 @@ final class MethodRewriter {
       // javac lets some handlers cover their own start, which would catch the kill forever.
       int handler = code.indexOf(block.handler);
       if (code.indexOf(block.start) <= handler && handler < code.indexOf(block.end)) {
-        if (block.start == block.handler) {
+        if (block.start.equals(block.handler)) {
           method.tryCatchBlocks.remove(block);
         }
         block.end = block.handler;

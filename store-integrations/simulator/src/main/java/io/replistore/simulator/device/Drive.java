@@ -256,6 +256,7 @@ public final class Drive implements TaskGroup.Disk {
   }
 
   @Override
+  @SuppressWarnings("ReferenceEquality")
   public void opened(AutoCloseable resource) {
     resources.removeIf(Drive::isClosed);
     databases.removeIf(database -> isClosed(database.db));
@@ -306,12 +307,14 @@ public final class Drive implements TaskGroup.Disk {
   }
 
   /** Follows a write without a write-ahead log. */
+  @SuppressWarnings("ReferenceEquality")
   void onBuffered(RocksDB db, long bytes) {
     for (Database database : databases) {
       database.bufferedBytes += database.db == db ? bytes : 0;
     }
   }
 
+  @SuppressWarnings("ReferenceEquality")
   long bufferedBytes(RocksDB db) {
     return databases.stream()
         .filter(database -> database.db == db)
@@ -320,6 +323,7 @@ public final class Drive implements TaskGroup.Disk {
   }
 
   /** Follows an append to a write-ahead log. Until it is synced, a crash tears it. */
+  @SuppressWarnings("ReferenceEquality")
   void onAppended(RocksDB db, long bytes, boolean syncs) throws RocksDBException {
     if (volume != null) {
       volume.onAppended(bytes);

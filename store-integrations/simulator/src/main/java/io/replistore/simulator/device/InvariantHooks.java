@@ -205,6 +205,7 @@ public final class InvariantHooks {
 
   /** Only the first failure counts; the member ignores those that follow from it. */
   @Hook(value = BEFORE, type = "io.replistore.raft.internal.control.repair.Supervisor")
+  @SuppressWarnings("ReferenceEquality")
   public static void onFailure(Object supervisor, StoreException cause) {
     Member member = member();
     if (member == null || member.failedSupervisor == supervisor) {
@@ -225,6 +226,7 @@ public final class InvariantHooks {
   }
 
   @Hook(value = BEFORE, type = "io.replistore.raft.internal.control.repair.Supervisor")
+  @SuppressWarnings("ReferenceEquality")
   public static void onObsolete(Object supervisor, MemberRemovedException removal) {
     Member member = member();
     if (member != null && member.failedSupervisor != supervisor) {

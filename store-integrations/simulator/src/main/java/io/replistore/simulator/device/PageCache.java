@@ -313,6 +313,7 @@ final class PageCache implements FileEvents {
     }
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private @Nullable FileNode nodeOf(Object handle) {
     for (Handle known : handles) {
       if (known.owner == handle || known.descriptor == handle) {

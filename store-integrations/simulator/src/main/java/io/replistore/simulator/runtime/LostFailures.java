@@ -57,6 +57,7 @@ public final class LostFailures {
     pending.add(new Lost(key, new AssertionError(problem, cause), me.scheduler.now(), lines));
   }
 
+  @SuppressWarnings("ReferenceEquality")
   void remove(@Nullable Object key) {
     for (int i = pending.size() - 1; i >= 0; i--) {
       if (pending.get(i).key == key) {

@@ -31,6 +31,7 @@ final class Monitors {
     this.scheduler = scheduler;
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private @Nullable Monitor find(Object object) {
     for (int i = used.size() - 1; i >= 0; i--) {
       if (used.get(i).object == object) {

@@ -52,14 +52,14 @@ public final class SharedPoolHooks {
   public static ForkJoinPool own(ForkJoinPool pool) {
     Task me = Task.active();
     // The JDK may have created the common pool during this run.
-    if (me == null || (pool != ForkJoinPool.commonPool() && !PoolHooks.isStatic(me, pool))) {
+    if (me == null || (!ForkJoinPool.commonPool().equals(pool) && !PoolHooks.isStatic(me, pool))) {
       return pool;
     }
     return me.group.local(pool, ForkJoinPool.class, () -> copyOf(pool));
   }
 
   private static ForkJoinPool copyOf(ForkJoinPool pool) {
-    return pool == ForkJoinPool.commonPool()
+    return ForkJoinPool.commonPool().equals(pool)
         ? new ForkJoinPool(COMMON_PARALLELISM)
         : new ForkJoinPool(
             pool.getParallelism(),
@@ -82,14 +82,14 @@ public final class SharedPoolHooks {
         "awaitTermination"
       })
   public static ForkJoinPool ownUnlessCommon(ForkJoinPool pool) {
-    return pool == ForkJoinPool.commonPool() ? pool : own(pool);
+    return ForkJoinPool.commonPool().equals(pool) ? pool : own(pool);
   }
 
   /** Futures use this method. Their tasks often block, so each gets a thread. */
   @Hook(value = BEFORE, type = POOL)
   public static boolean execute(ForkJoinPool pool, Runnable work) {
     Task me = Task.active();
-    if (me == null || pool != ForkJoinPool.commonPool()) {
+    if (me == null || !ForkJoinPool.commonPool().equals(pool)) {
       return false;
     }
     me.group.start("common-pool", work);

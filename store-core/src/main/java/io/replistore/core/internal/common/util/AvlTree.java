@@ -72,6 +72,7 @@ public abstract class AvlTree<K, T extends AvlTree<K, T>> {
   }
 
   /** The tree without {@code key}; the same instance if the key is absent. */
+  @SuppressWarnings("ReferenceEquality")
   public static <K, T extends AvlTree<K, T>> @Nullable T remove(@Nullable T tree, K key) {
     if (tree == null) {
       return null;

@@ -95,7 +95,7 @@ public final class HostNames {
         boolean hasScope = ip instanceof Inet6Address v6 && v6.getScopeId() != 0;
         found.add(hasScope ? ip : InetAddress.getByAddress(host, ip.getAddress()));
       }
-      return found;
+      return List.copyOf(found);
     } catch (UnknownHostException e) {
       throw new UnknownHostException(String.valueOf(e.getMessage()).replace(spelling, host));
     }

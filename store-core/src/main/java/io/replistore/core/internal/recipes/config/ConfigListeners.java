@@ -79,6 +79,7 @@ final class ConfigListeners<T> {
       }
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private void report(ConfigState<T> now) {
       ConfigState<T> before = reported;
       reported = now;

@@ -37,7 +37,7 @@ record ConfigSettings(StoredValues now) {
   List<ConfigSetting> of(List<StoreConfig<?>> views) {
     Map<Bytes, ConfigSetting> all = new TreeMap<>();
     BinaryOperator<ConfigSetting> first =
-        BinaryOperator.minBy(Comparator.comparing(ConfigSettings::precedence));
+        BinaryOperator.minBy(Comparator.comparingInt(ConfigSettings::precedence));
     for (StoreConfig<?> view : views) {
       of(view).forEach((name, setting) -> all.merge(Bytes.utf8(name), setting, first));
     }

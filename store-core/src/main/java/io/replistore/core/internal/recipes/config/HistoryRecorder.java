@@ -310,8 +310,7 @@ final class HistoryRecorder implements RecipeLoop.Recipe {
   private void drop(Pending done) {
     pending.remove(done);
     long now = ticker.nanos();
-    pacedNanos =
-        now + Math.min(Math.max(0, pacedNanos - now), BURST * INTERVAL_NANOS) + INTERVAL_NANOS;
+    pacedNanos = now + Math.clamp(pacedNanos - now, 0, BURST * INTERVAL_NANOS) + INTERVAL_NANOS;
   }
 
   /** Starts the backoff if a retry can help. A role need not include the history. */

@@ -206,7 +206,7 @@ final class Reconciler implements RecipeLoop.Recipe {
   private void onLost(Session lost, LossReason reason) {
     if (reason == LossReason.STORE_CLOSED) {
       owner.end(State.CLOSED);
-    } else if (lost == session) {
+    } else if (lost.equals(session)) {
       events.onLost(reason);
       lose();
     }

@@ -101,7 +101,7 @@ record FailureSeries(long first, long step, LastRun latest) {
     if (to < last()) {
       rest.add(new FailureSeries(firstFrom(to + 1), step, latest));
     }
-    return rest;
+    return List.copyOf(rest);
   }
 
   String encode() {

@@ -47,7 +47,7 @@ final class AsyncAcquirer<T> {
     this.what = what;
     this.newPlace = newPlace;
     this.result = new RequestFuture<>(sessions.context().ticker());
-    if (timer != AcquisitionTimer.NONE) {
+    if (!timer.equals(AcquisitionTimer.NONE)) {
       result.onOutcome((value, failure) -> endTimer(timer, value, failure));
     }
   }

@@ -58,6 +58,7 @@ public final class StoreSequence implements Sequence {
    *
    * @param known the failure that was recorded before the caller began to wait
    */
+  @SuppressWarnings("ReferenceEquality")
   private SequenceBlock takeForAll(@Nullable StoreException known) {
     StoreException last = failure;
     if (last != null && last != known) {

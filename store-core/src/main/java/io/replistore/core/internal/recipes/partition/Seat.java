@@ -71,7 +71,7 @@ final class Seat {
             session.registry().blocked().add("the listener of group", keys.name()));
     key = keys.newMemberKey(session.sessionLease(), identity.name());
     name = Objects.requireNonNull(keys.memberIn(key));
-    batchMax = Math.max(1, Math.min(BATCH_MAX, session.context().limits().txnOpsMax() / 3));
+    batchMax = Math.clamp(session.context().limits().txnOpsMax() / 3, 1, BATCH_MAX);
   }
 
   BoundSession session() {

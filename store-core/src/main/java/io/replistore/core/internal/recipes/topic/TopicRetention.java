@@ -89,7 +89,7 @@ final class TopicRetention {
     this.ages = context.ages();
     this.duty = context.duties().get(DutyKind.TOPIC_RETENTION);
     this.subject = "topic " + MessageText.quoted(name);
-    this.stepMax = Math.max(1, Math.min(STEP_MESSAGES_MAX, context.limits().txnOpsMax() - 1));
+    this.stepMax = Math.clamp(context.limits().txnOpsMax() - 1, 1, STEP_MESSAGES_MAX);
     this.checksAtFirst = ThreadLocalRandom.current().nextInt(scanInterval()) == 0;
     this.nextByAgeNanos = ticker.nanos();
   }

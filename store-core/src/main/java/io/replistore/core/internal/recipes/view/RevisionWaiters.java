@@ -27,6 +27,7 @@ final class RevisionWaiters {
     waiting.computeIfAbsent(revision, r -> new ArrayList<>(1)).add(waiter);
   }
 
+  @SuppressWarnings("ReferenceEquality")
   void remove(Revision revision, CompletableFuture<ViewSnapshot> waiter) {
     List<CompletableFuture<ViewSnapshot>> waiters = waiting.get(revision);
     if (waiters != null && waiters.removeIf(each -> each == waiter) && waiters.isEmpty()) {

@@ -244,7 +244,7 @@ public record ArchiveFiles(List<ArchiveFile> files, List<Unreadable> unreadable)
         reached = file.revision();
       }
       if (!reached.isBefore(revision)) {
-        return parts;
+        return List.copyOf(parts);
       }
     }
     return List.of();

@@ -148,7 +148,7 @@ final class TimerWheel {
     }
 
     private boolean isLinked() {
-      return next != this;
+      return !equals(next);
     }
 
     private void linkBefore(Node other) {

@@ -19,7 +19,7 @@ public record Incarnation(MemberId id, int number) implements Comparable<Incarna
   public static final int FIRST = 1;
 
   private static final Comparator<Incarnation> ORDER =
-      Comparator.comparing(Incarnation::id).thenComparing(Incarnation::number);
+      Comparator.comparing(Incarnation::id).thenComparingInt(Incarnation::number);
 
   /** A random number for a new directory, to distinguish it from the member's earlier ones. */
   public static int newNumber(Random random) {

@@ -93,7 +93,7 @@ final class FanOut {
     List<HubWatcher> fellBehind = new ArrayList<>();
     group.match(new WatcherGroup.CommitEvent(event));
     group.offer(new Commit(event.revision(), lacksPrevious(List.of(event))), fellBehind);
-    return fellBehind;
+    return List.copyOf(fellBehind);
   }
 
   private void match(WatcherGroup group, WatcherGroup.CommitEvent event) {

@@ -383,7 +383,7 @@ final class WatcherRegistry {
       var due = byStart.headMap(revision, true);
       due.values().forEach(taken::addAll);
       due.clear();
-      return taken;
+      return List.copyOf(taken);
     }
   }
 }

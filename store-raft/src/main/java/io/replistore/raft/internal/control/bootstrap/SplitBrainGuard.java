@@ -54,7 +54,7 @@ public record SplitBrainGuard(MemberContext context, KnownPeers peers) {
       probes.add(probe(address, HeaderProbe.ANY, DISCOVERED_INTERVAL));
     }
     probes.removeIf(probe -> probe.address().equals(members.selfAddress()));
-    return probes;
+    return List.copyOf(probes);
   }
 
   /** The voters are; without a leader the learners are too, since they may have the last copy. */

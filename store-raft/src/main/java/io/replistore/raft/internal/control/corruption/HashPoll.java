@@ -100,6 +100,6 @@ final class HashPoll {
 
   private Duration delay() {
     long elapsed = ticker.nanos() - startNanos;
-    return Duration.ofNanos(Math.max(DELAY_NANOS_MIN, Math.min(elapsed / 4, DELAY_NANOS_MAX)));
+    return Duration.ofNanos(Math.clamp(elapsed / 4, DELAY_NANOS_MIN, DELAY_NANOS_MAX));
   }
 }

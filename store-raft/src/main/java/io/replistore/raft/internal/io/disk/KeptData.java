@@ -52,7 +52,10 @@ public final class KeptData {
       return List.of();
     }
     try (Stream<Path> paths = Files.list(kept)) {
-      return paths.flatMap(KeptData::parse).sorted(Comparator.comparing(Entry::number)).toList();
+      return paths
+          .flatMap(KeptData::parse)
+          .sorted(Comparator.comparingLong(Entry::number))
+          .toList();
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }

@@ -112,7 +112,7 @@ class ReportingSnapshotStorage extends RetryingSnapshotStorage {
   @Override
   protected LocalSnapshotWriter newWriter(String path, RaftOptions options) {
     return new Writer(path, this, options) {
-      /** Writes the metadata, and moves the snapshot into place. */
+      // Writes the metadata, and moves the snapshot into place.
       @Override
       public void close(boolean keepDataOnError) throws IOException {
         try {

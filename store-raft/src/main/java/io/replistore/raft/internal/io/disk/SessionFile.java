@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -90,7 +91,7 @@ final class SessionFile implements SessionStorage {
             LeaseId.of(Long.parseLong(line, 0, space, 16)),
             Duration.parse(line.substring(space + 1)));
       }
-      return sessions;
+      return Collections.unmodifiableMap(sessions);
     } catch (IllegalArgumentException | IndexOutOfBoundsException | DateTimeParseException e) {
       return Map.of(); // Another release has written it.
     }

@@ -112,7 +112,7 @@ public final class JRaftOptions {
    */
   static int inFlightMessages(long bytesMax, int requestBytesMax, int others) {
     long fitting = bytesMax / (MESSAGE_BYTES + requestBytesMax) / Math.max(1, others);
-    return (int) Math.max(2, Math.min(IN_FLIGHT_MESSAGES_MAX, fitting));
+    return Math.clamp(fitting, 2, IN_FLIGHT_MESSAGES_MAX);
   }
 
   /**

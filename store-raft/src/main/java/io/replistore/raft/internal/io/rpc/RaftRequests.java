@@ -226,7 +226,7 @@ public final class RaftRequests implements RequestHandler {
     try {
       handle(running, request, new NodeResponse(type, reply), reply);
     } catch (IllegalStateException e) {
-      if (node == running) {
+      if (running.equals(node)) {
         throw e;
       }
       reply.reject("the member is closing"); // closing began while this request was handled
@@ -265,18 +265,15 @@ public final class RaftRequests implements RequestHandler {
   }
 
   private boolean isForUs(Message request) {
-    if (request instanceof RpcRequests.RequestVoteRequest r) {
-      return isForUs(r.getGroupId(), r.getPeerId());
-    } else if (request instanceof RpcRequests.AppendEntriesRequest r) {
-      return isForUs(r.getGroupId(), r.getPeerId());
-    } else if (request instanceof RpcRequests.TimeoutNowRequest r) {
-      return isForUs(r.getGroupId(), r.getPeerId());
-    } else if (request instanceof RpcRequests.InstallSnapshotRequest r) {
-      return isForUs(r.getGroupId(), r.getPeerId());
-    } else if (request instanceof RpcRequests.ReadIndexRequest r) {
-      return isForUs(r.getGroupId(), r.getPeerId());
-    }
-    return request instanceof RpcRequests.GetFileRequest r && snapshots.accepts(r);
+    return switch (request) {
+      case RpcRequests.RequestVoteRequest r -> isForUs(r.getGroupId(), r.getPeerId());
+      case RpcRequests.AppendEntriesRequest r -> isForUs(r.getGroupId(), r.getPeerId());
+      case RpcRequests.TimeoutNowRequest r -> isForUs(r.getGroupId(), r.getPeerId());
+      case RpcRequests.InstallSnapshotRequest r -> isForUs(r.getGroupId(), r.getPeerId());
+      case RpcRequests.ReadIndexRequest r -> isForUs(r.getGroupId(), r.getPeerId());
+      case RpcRequests.GetFileRequest r -> snapshots.accepts(r);
+      default -> false;
+    };
   }
 
   private boolean isForUs(String groupId, String peerId) {
@@ -286,22 +283,22 @@ public final class RaftRequests implements RequestHandler {
   /** The response, or null if it goes to {@code done}. */
   private @Nullable Message dispatch(
       RaftServerService node, Message request, RpcRequestClosure done) {
-    if (request instanceof RpcRequests.RequestVoteRequest r) {
-      return r.getPreVote() ? node.handlePreVoteRequest(r) : node.handleRequestVoteRequest(r);
-    } else if (request instanceof RpcRequests.AppendEntriesRequest r) {
-      appendObserver.accept(r);
-      return node.handleAppendEntriesRequest(r, done);
-    } else if (request instanceof RpcRequests.TimeoutNowRequest r) {
-      return node.handleTimeoutNowRequest(r, done);
-    } else if (request instanceof RpcRequests.InstallSnapshotRequest r) {
-      return node.handleInstallSnapshot(r, done);
-    } else if (request instanceof RpcRequests.ReadIndexRequest r) {
-      node.handleReadIndexRequest(r, new NodeResponse.OfReadIndex(done));
-      return null;
-    } else if (request instanceof RpcRequests.GetFileRequest r) {
-      return readFile(r, done);
-    }
-    throw new AssertionError(request.getClass());
+    return switch (request) {
+      case RpcRequests.RequestVoteRequest r ->
+          r.getPreVote() ? node.handlePreVoteRequest(r) : node.handleRequestVoteRequest(r);
+      case RpcRequests.AppendEntriesRequest r -> {
+        appendObserver.accept(r);
+        yield node.handleAppendEntriesRequest(r, done);
+      }
+      case RpcRequests.TimeoutNowRequest r -> node.handleTimeoutNowRequest(r, done);
+      case RpcRequests.InstallSnapshotRequest r -> node.handleInstallSnapshot(r, done);
+      case RpcRequests.ReadIndexRequest r -> {
+        node.handleReadIndexRequest(r, new NodeResponse.OfReadIndex(done));
+        yield null;
+      }
+      case RpcRequests.GetFileRequest r -> readFile(r, done);
+      default -> throw new AssertionError(request.getClass());
+    };
   }
 
   /**

@@ -59,7 +59,7 @@ final class DecisionWait {
   /** Starts the timeout if necessary. Negative once it has passed. */
   private long remainingNanos(CountDownLatch change) {
     synchronized (this) {
-      if (change != changed) {
+      if (!change.equals(changed)) {
         return 0; // A deadline that started after a decision would shorten the next wait.
       }
       if (hasTimedOut) {

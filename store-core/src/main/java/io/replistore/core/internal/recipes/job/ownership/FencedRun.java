@@ -46,6 +46,7 @@ public final class FencedRun {
   }
 
   /** The run that this thread is executing for {@code owner}, an election or a group. */
+  @SuppressWarnings("ReferenceEquality")
   static Optional<FencedRun> current(Object owner) {
     FencedRun run = INNERMOST.get();
     while (run != null && run.owner != owner) {

@@ -134,7 +134,7 @@ public final class JobStore {
         delete(request.key(), request.revision());
       }
     }
-    return pending;
+    return List.copyOf(pending);
   }
 
   /** Waits briefly for a read of the status. While one is overdue, further jobs do not wait. */

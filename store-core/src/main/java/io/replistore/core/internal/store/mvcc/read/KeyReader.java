@@ -15,6 +15,7 @@ import io.replistore.core.internal.store.storage.StorageIterator;
 import io.replistore.core.internal.store.storage.StorageSnapshot;
 import io.replistore.core.internal.store.storage.Table;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -100,7 +101,7 @@ public abstract class KeyReader {
         found.add(new Found(key, values ? entry : entry.withoutValue()));
       }
     }
-    return found;
+    return Collections.unmodifiableList(found);
   }
 
   /** Converts {@code found} to an API entry, with its value. */

@@ -147,6 +147,7 @@ final class RocksDbIterator implements StorageIterator {
     return readValue(this::keep);
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private byte[] keep(byte[] bytes, int length) {
     return bytes == buffer ? Arrays.copyOf(bytes, length) : bytes;
   }

@@ -142,7 +142,7 @@ public final class ConfiguredPeers {
         (isSmall || (isGrowing && growsTowardsPeers))
             && !(missing.isEmpty() && learners(table).isEmpty());
     isAlarming = isGrowing && !missing.isEmpty();
-    return missing;
+    return List.copyOf(missing);
   }
 
   private void warnIfLasting(List<MemberId> missing, MemberTable table) {

@@ -31,17 +31,13 @@ final class Causes {
 
   /** What {@code failure} of an outgoing connection reveals about the other member. */
   static ConnectFailure classify(Throwable failure) {
-    Throwable cause = unwrap(failure);
-    if (cause instanceof ConnectTimeoutException || cause instanceof SslHandshakeTimeoutException) {
-      return ConnectFailure.INCONCLUSIVE;
-    } else if (cause instanceof ConnectException || cause instanceof UnknownHostException) {
-      return ConnectFailure.NOT_RUNNING;
-    } else if (cause instanceof SSLHandshakeException || cause instanceof NotSslRecordException) {
-      return ConnectFailure.REJECTED;
-    } else if (cause instanceof Handshake.RejectedException e && e.rejection != null) {
-      return e.rejection.failure();
-    }
-    return ConnectFailure.INCONCLUSIVE;
+    return switch (unwrap(failure)) {
+      case ConnectTimeoutException _, SslHandshakeTimeoutException _ -> ConnectFailure.INCONCLUSIVE;
+      case ConnectException _, UnknownHostException _ -> ConnectFailure.NOT_RUNNING;
+      case SSLHandshakeException _, NotSslRecordException _ -> ConnectFailure.REJECTED;
+      case Handshake.RejectedException e when e.rejection != null -> e.rejection.failure();
+      default -> ConnectFailure.INCONCLUSIVE;
+    };
   }
 
   /** Whether {@code failure} of an established connection means that the other side closed it. */
@@ -71,32 +67,23 @@ final class Causes {
 
   static String describe(Throwable failure) {
     Throwable cause = unwrap(failure);
-    if (cause instanceof OutOfMemoryError) {
-      return "this member is out of memory: " + cause.getMessage();
-    } else if (cause instanceof Handshake.RejectedException) {
-      return String.valueOf(cause.getMessage());
-    } else if (cause instanceof NotSslRecordException) {
-      return "TLS is required, but the other side sent plaintext";
-    } else if (cause instanceof TooLongFrameException
-        || cause instanceof Frame.MalformedException) {
-      return "not the member protocol: " + cause.getMessage();
-    } else if (cause instanceof SSLException && isIllegalHostName(cause)) {
-      return "TLS failed, the JDK cannot verify this host name; use one without underscores, or"
-          + " TlsConfig.pemFiles or keyStores instead of contexts";
-    } else if (cause instanceof SSLException) {
-      return "TLS failed, " + rootMessage(cause);
-    } else if (cause instanceof ReadTimeoutException) {
-      return "the other side was silent for too long";
-    } else if (cause instanceof UnknownHostException) {
-      return "the host cannot be resolved";
-    } else if (cause instanceof ConnectException) {
-      return "cannot connect: " + cause.getMessage();
-    } else if (cause instanceof ClosedChannelException) {
-      return "the other side has closed the connection";
-    } else if (cause instanceof IOException) {
-      return "the connection broke: " + cause.getMessage();
-    }
-    return StoreException.describe(cause);
+    return switch (cause) {
+      case OutOfMemoryError _ -> "this member is out of memory: " + cause.getMessage();
+      case Handshake.RejectedException _ -> String.valueOf(cause.getMessage());
+      case NotSslRecordException _ -> "TLS is required, but the other side sent plaintext";
+      case TooLongFrameException _, Frame.MalformedException _ ->
+          "not the member protocol: " + cause.getMessage();
+      case SSLException _ when isIllegalHostName(cause) ->
+          "TLS failed, the JDK cannot verify this host name; use one without underscores, or"
+              + " TlsConfig.pemFiles or keyStores instead of contexts";
+      case SSLException _ -> "TLS failed, " + rootMessage(cause);
+      case ReadTimeoutException _ -> "the other side was silent for too long";
+      case UnknownHostException _ -> "the host cannot be resolved";
+      case ConnectException _ -> "cannot connect: " + cause.getMessage();
+      case ClosedChannelException _ -> "the other side has closed the connection";
+      case IOException _ -> "the connection broke: " + cause.getMessage();
+      default -> StoreException.describe(cause);
+    };
   }
 
   private static boolean isIllegalHostName(Throwable failure) {
