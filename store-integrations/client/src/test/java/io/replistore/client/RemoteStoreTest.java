@@ -28,6 +28,7 @@ import io.replistore.api.watch.WatchOptions;
 import io.replistore.api.watch.WatchSignal;
 import io.replistore.api.watch.Watcher;
 import io.replistore.core.FaultyProxy;
+import io.replistore.core.LoopbackPorts;
 import io.replistore.core.NeedsSockets;
 import io.replistore.core.internal.common.util.Closer;
 import java.net.ConnectException;
@@ -125,10 +126,10 @@ class RemoteStoreTest {
 
   @Test
   void noServer_writeIsNotApplied_andTheReasonIsNamed() {
-    Server stopped = Server.Kind.GATEWAY.start();
-    stopped.close();
-    ReplicatedStore client = closing(RemoteStore.open(stopped.config().build()));
-    await().until(() -> client.cluster().localHealth().reason().contains(stopped.url()));
+    String url = "127.0.0.1:" + LoopbackPorts.free();
+    ReplicatedStore client =
+        closing(RemoteStore.open(RemoteStoreConfig.builder().endpoints(url).build()));
+    await().until(() -> client.cluster().localHealth().reason().contains(url));
 
     assertThatThrownBy(() -> client.kv().put("k", "v", o -> o.timeout(Duration.ofMillis(10))))
         .isInstanceOf(NoLeaderException.class)

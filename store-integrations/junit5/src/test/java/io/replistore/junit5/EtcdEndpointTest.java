@@ -12,15 +12,19 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.core.NeedsSockets;
 import io.replistore.core.testing.TestStore;
+import java.io.DataInputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.ConnectException;
 import java.net.Socket;
+import java.net.SocketException;
 import java.net.URI;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.net.URLConnection;
+import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.RepeatedTest;
@@ -32,12 +36,13 @@ import org.junit.platform.testkit.engine.Events;
 class EtcdEndpointTest {
   private static final Queue<EtcdEndpoint> OWN = new ConcurrentLinkedQueue<>();
   private static final Queue<EtcdEndpoint> SHARED = new ConcurrentLinkedQueue<>();
+  private static final Map<EtcdEndpoint, Socket> CONNECTIONS = new ConcurrentHashMap<>();
 
   @ReplistoreTest
   static class PerTest {
     @RepeatedTest(2)
     void put(EtcdEndpoint etcd, ReplicatedStore store) throws IOException {
-      OWN.add(etcd);
+      OWN.add(connected(etcd));
       assertThat(etcd.url()).matches("http://127\\.0\\.0\\.1:\\d+");
       assertThat(etcd.store()).isSameAs(store);
       assertThat(putOverHttp(etcd)).contains("\"revision\":\"2\"");
@@ -48,8 +53,8 @@ class EtcdEndpointTest {
   @ReplistoreTest
   static class PerClass {
     @BeforeAll
-    static void open(EtcdEndpoint etcd) {
-      SHARED.add(etcd);
+    static void open(EtcdEndpoint etcd) throws IOException {
+      SHARED.add(connected(etcd));
     }
 
     @RepeatedTest(2)
@@ -135,10 +140,22 @@ class EtcdEndpointTest {
     }
   }
 
-  private static void assertClosed(EtcdEndpoint etcd) {
+  /** Keeps a connection, because another test can bind the port of a closed endpoint. */
+  private static EtcdEndpoint connected(EtcdEndpoint etcd) throws IOException {
     URI url = URI.create(etcd.url());
-    assertThatThrownBy(() -> new Socket(url.getHost(), url.getPort()).close())
-        .isInstanceOf(ConnectException.class);
+    CONNECTIONS.put(etcd, new Socket(url.getHost(), url.getPort()));
+    return etcd;
+  }
+
+  private static void assertClosed(EtcdEndpoint etcd) {
+    assertThatThrownBy(
+            () -> {
+              try (Socket connection = CONNECTIONS.remove(etcd)) {
+                connection.setSoTimeout(60_000);
+                new DataInputStream(connection.getInputStream()).readByte();
+              }
+            })
+        .isInstanceOfAny(EOFException.class, SocketException.class);
     assertThatThrownBy(etcd.store()::status).isInstanceOf(StoreClosedException.class);
   }
 }
