@@ -2,6 +2,7 @@
 // the working directory. The argument is a directory with that release's sources and pages.
 
 import module java.compiler;
+import javax.tools.ToolProvider;
 
 static final Path INTENDED = Path.of("build/intended-breaks.txt");
 static final Pattern JAVA_BLOCK = Pattern.compile("(?ms)^ *```java\n(.*?)^ *```");
