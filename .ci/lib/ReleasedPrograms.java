@@ -1,5 +1,6 @@
-// Compiles a release's examples, and the Java blocks of its manual, against the packaged modules of
-// the working directory. The argument is a directory with that release's sources and pages.
+// Compiles a release's examples, and the Java blocks of its manual, against this version.
+// The arguments are a directory with that release's sources and pages, and the jars to compile
+// against.
 
 import module java.compiler;
 import javax.tools.ToolProvider;
@@ -16,9 +17,10 @@ record Break(String file, String error, String upgradeStep) {
 
 void main(String[] args) throws IOException {
   Path release = Path.of(args[0]).toAbsolutePath();
+  List<Path> classPath = Stream.of(args).skip(1).map(Path::of).toList();
   Map<Path, BitSet> documented = documentedLines(release);
   List<Diagnostic<? extends JavaFileObject>> errors =
-      compile(release, documented.keySet()).stream()
+      compile(release, documented.keySet(), classPath).stream()
           .filter(found -> found.getKind() == Diagnostic.Kind.ERROR)
           .filter(found -> documented.containsKey(path(found)))
           .filter(found -> documented.get(path(found)).get((int) found.getLineNumber()))
@@ -46,41 +48,45 @@ void main(String[] args) throws IOException {
  * those sources, and some tests of the examples, use internal classes, which may change freely.
  */
 Map<Path, BitSet> documentedLines(Path release) throws IOException {
-  Map<Path, List<String>> sources = new TreeMap<>();
+  Map<Path, String> sources = new TreeMap<>();
   Map<Path, BitSet> documented = new TreeMap<>();
   for (Path file : find(release, "**.java")) {
     String text = Files.readString(file);
     sources.put(file, stripped(text));
-    if (file.startsWith(release.resolve("store-examples")) && !text.contains(".internal.")) {
-      documented.computeIfAbsent(file, _ -> new BitSet()).set(1, sources.get(file).size() + 1);
+    // Several examples annotate the same package.
+    if (file.startsWith(release.resolve("store-examples"))
+        && !file.endsWith("package-info.java")
+        && !text.contains(".internal.")) {
+      documented.computeIfAbsent(file, _ -> new BitSet()).set(1, lines(text) + 1);
     }
   }
   for (Path page : find(release, "**.md")) {
     for (MatchResult match : JAVA_BLOCK.matcher(Files.readString(page)).results().toList()) {
-      List<String> block = stripped(match.group(1));
+      String block = stripped(match.group(1));
       Path file =
           Stream.concat(documented.keySet().stream(), sources.keySet().stream())
-              .filter(source -> Collections.indexOfSubList(sources.get(source), block) >= 0)
+              .filter(source -> sources.get(source).contains(block))
               .findFirst()
               .orElseThrow(
                   () -> new IllegalStateException("no source has " + block + " of " + page));
-      int first = Collections.indexOfSubList(sources.get(file), block) + 1;
-      documented.computeIfAbsent(file, _ -> new BitSet()).set(first, first + block.size());
+      String text = sources.get(file);
+      int first = lines(text.substring(0, text.indexOf(block))) + 1;
+      documented.computeIfAbsent(file, _ -> new BitSet()).set(first, first + lines(block));
     }
   }
   return documented;
 }
 
 /** Takes the helpers of tests from the release, and nothing else. */
-List<Diagnostic<? extends JavaFileObject>> compile(Path release, Set<Path> sources)
-    throws IOException {
+List<Diagnostic<? extends JavaFileObject>> compile(
+    Path release, Set<Path> sources, List<Path> classPath) throws IOException {
   JavaCompiler javac = ToolProvider.getSystemJavaCompiler();
   DiagnosticCollector<JavaFileObject> found = new DiagnosticCollector<>();
   try (StandardJavaFileManager files = javac.getStandardFileManager(null, null, null)) {
     List<Path> helpers = new ArrayList<>(find(release, "**/src/test/java"));
     helpers.removeIf(root -> Files.exists(root.resolve("module-info.java")));
     files.setLocationFromPaths(StandardLocation.SOURCE_PATH, helpers);
-    files.setLocationFromPaths(StandardLocation.CLASS_PATH, classPath());
+    files.setLocationFromPaths(StandardLocation.CLASS_PATH, classPath);
     // Checks all types and exceptions, even after an error, and writes no classes.
     List<String> options =
         List.of(
@@ -94,21 +100,6 @@ List<Diagnostic<? extends JavaFileObject>> compile(Path release, Set<Path> sourc
         .call();
   }
   return found.getDiagnostics();
-}
-
-/** This version's jars, and the libraries of its integrations and examples. */
-Set<Path> classPath() throws IOException {
-  Set<Path> jars =
-      new LinkedHashSet<>(find(Path.of("store-integrations"), 3, "**/target/store-*.jar"));
-  for (String modules : List.of("store-examples", "store-integrations")) {
-    for (Path list : find(Path.of(modules), 3, "**/target/dependencies.path")) {
-      Stream.of(Files.readString(list).strip().split(File.pathSeparator))
-          .map(Path::of)
-          .forEach(jars::add);
-    }
-  }
-  jars.removeIf(jar -> jar.toString().matches("|.*-(testkit|sources|javadoc)\\.jar"));
-  return jars;
 }
 
 List<Break> intendedBreaks() throws IOException {
@@ -132,16 +123,16 @@ static Path path(Diagnostic<? extends JavaFileObject> found) {
   return Path.of(found.getSource().toUri());
 }
 
-static List<String> stripped(String text) {
-  return text.lines().map(String::strip).toList();
+static int lines(String text) {
+  return (int) text.chars().filter(c -> c == '\n').count();
+}
+
+static String stripped(String text) {
+  return text.lines().map(line -> line.strip() + "\n").collect(Collectors.joining());
 }
 
 static List<Path> find(Path root, String glob) throws IOException {
-  return find(root, Integer.MAX_VALUE, glob);
-}
-
-static List<Path> find(Path root, int depth, String glob) throws IOException {
-  try (Stream<Path> files = Files.walk(root, depth)) {
+  try (Stream<Path> files = Files.walk(root)) {
     return files
         .filter(root.getFileSystem().getPathMatcher("glob:" + glob)::matches)
         .sorted()

@@ -45,9 +45,14 @@ use_releases() {
 
 # compile_programs_of COMMIT: compiles its examples and manual against the packaged modules.
 compile_programs_of() {
-  mkdir -p "$scratch/programs-$1"
-  git archive "$1" -- '*.java' '*.md' | tar -x -C "$scratch/programs-$1" &&
-    "${JAVA_HOME:+$JAVA_HOME/bin/}java" -XX:TieredStopAtLevel=1 .ci/lib/ReleasedPrograms.java "$scratch/programs-$1"
+  local source=$scratch/programs-$1 jars
+  mapfile -t jars < <({
+    printf '%s\n' store-integrations/*/target/*.jar
+    awk 1 store-{examples,integrations}/*/target/dependencies.path | tr : '\n'
+  } | grep '\.jar$' | grep -vE -e '-(testkit|sources|javadoc)\.jar$' | awk '!seen[$0]++')
+  mkdir -p "$source"
+  git archive "$1" -- '*.java' '*.md' | tar -x -C "$source" &&
+    "${JAVA_HOME:+$JAVA_HOME/bin/}java" -XX:TieredStopAtLevel=1 .ci/lib/ReleasedPrograms.java "$source" "${jars[@]}"
 }
 
 compile_released_programs() {
