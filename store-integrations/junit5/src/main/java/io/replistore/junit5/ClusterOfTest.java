@@ -7,21 +7,14 @@ import java.util.function.UnaryOperator;
 
 /** The cluster of a test; a separate class, so that the others load without store-raft. */
 final class ClusterOfTest implements TestObject {
-  private final String owner;
   private final TestCluster cluster;
 
-  ClusterOfTest(String owner, UnaryOperator<TestClusterOptions> options) {
-    this.owner = owner;
+  ClusterOfTest(UnaryOperator<TestClusterOptions> options) {
     this.cluster = TestCluster.open(options);
   }
 
   TestCluster get() {
     return cluster;
-  }
-
-  @Override
-  public String owner() {
-    return owner;
   }
 
   /** The state of each member, and the content of each running one. */

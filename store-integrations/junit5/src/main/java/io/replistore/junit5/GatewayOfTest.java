@@ -3,19 +3,15 @@ package io.replistore.junit5;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.gateway.EtcdGateway;
 import io.replistore.gateway.GatewayConfig;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.extension.ParameterResolutionException;
 
 /** The gateway of a test; the only class that uses store-gateway, which is optional. */
 final class GatewayOfTest implements TestObject {
-  private final String owner;
   private final EtcdGateway gateway;
   private final EtcdEndpoint endpoint;
-  private final AtomicBoolean isClosed = new AtomicBoolean();
 
-  GatewayOfTest(String owner, ReplicatedStore store) {
+  GatewayOfTest(ReplicatedStore store) {
     requireModule();
-    this.owner = owner;
     this.gateway = EtcdGateway.open(store, GatewayConfig.builder().listen("127.0.0.1:0").build());
     this.endpoint = new EtcdEndpoint(gateway.clientUrls().get(0), store);
   }
@@ -36,19 +32,12 @@ final class GatewayOfTest implements TestObject {
   }
 
   @Override
-  public String owner() {
-    return owner;
-  }
-
-  @Override
   public String report() {
     return "etcd endpoint: " + endpoint.url() + "\n";
   }
 
   @Override
   public void close() {
-    if (!isClosed.getAndSet(true)) { // JUnit closes it a second time
-      gateway.close();
-    }
+    gateway.close();
   }
 }

@@ -7,11 +7,10 @@ import io.replistore.core.time.ManualTicker;
 import io.replistore.raft.testing.TestClusterOptions;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
@@ -33,10 +32,9 @@ import org.opentest4j.TestAbortedException;
  * void put_fullStore_isRejected(ReplicatedStore store) { ... }
  * }</pre>
  *
- * <p>Works with JUnit Jupiter 5.12 and newer, and with 6. Immutable.
+ * <p>Needs JUnit 6. Immutable.
  */
-public final class ReplistoreExtension
-    implements ParameterResolver, AfterEachCallback, AfterAllCallback {
+public final class ReplistoreExtension implements ParameterResolver, AfterEachCallback {
   private static final ExtensionContext.Namespace NAMESPACE =
       ExtensionContext.Namespace.create(ReplistoreExtension.class);
 
@@ -93,33 +91,30 @@ public final class ReplistoreExtension
   }
 
   private StoreOfTest storeOf(ExtensionContext context) {
-    return findOrCreate(context, StoreOfTest.class, owner -> newStore(owner, context));
+    return findOrCreate(context, StoreOfTest.class, () -> newStore(context));
   }
 
-  private StoreOfTest newStore(String owner, ExtensionContext context) {
-    return StoreOfTest.ofBeans(owner, context)
+  private StoreOfTest newStore(ExtensionContext context) {
+    return StoreOfTest.ofBeans(context)
         .orElseGet(() ->
             Requests.hasTestStore(context)
-                ? StoreOfTest.createWithFaults(owner, options.store)
-                : StoreOfTest.create(owner, options.store, Requests.hasClock(context)));
+                ? StoreOfTest.createWithFaults(options.store)
+                : StoreOfTest.create(options.store, Requests.hasClock(context)));
   }
 
   private GatewayOfTest gatewayOf(ExtensionContext context) {
     ReplicatedStore store = storeOf(context).get();
-    return findOrCreate(context, GatewayOfTest.class, owner -> new GatewayOfTest(owner, store));
+    return findOrCreate(context, GatewayOfTest.class, () -> new GatewayOfTest(store));
   }
 
   private ClusterOfTest clusterOf(ExtensionContext context) {
-    return findOrCreate(
-        context, ClusterOfTest.class, owner -> new ClusterOfTest(owner, options.cluster));
+    return findOrCreate(context, ClusterOfTest.class, () -> new ClusterOfTest(options.cluster));
   }
 
   /** The object of this test, or that of its class if {@code @BeforeAll} has requested one. */
   private static <T extends TestObject> T findOrCreate(
-      ExtensionContext context, Class<T> type, Function<String, T> factory) {
-    return context
-        .getStore(NAMESPACE)
-        .computeIfAbsent(type, _ -> factory.apply(context.getUniqueId()), type);
+      ExtensionContext context, Class<T> type, Supplier<T> factory) {
+    return context.getStore(NAMESPACE).computeIfAbsent(type, _ -> factory.get(), type);
   }
 
   @Override
@@ -134,7 +129,6 @@ public final class ReplistoreExtension
               + " failed\n"
               + objects.stream().map(TestObject::report).collect(Collectors.joining()));
     }
-    closeOwn(objects, context);
   }
 
   /** A failed assumption also ends a test, but needs no report. */
@@ -142,23 +136,12 @@ public final class ReplistoreExtension
     return !(end instanceof TestAbortedException);
   }
 
-  @Override
-  public void afterAll(ExtensionContext context) {
-    closeOwn(objectsOf(context), context);
-  }
-
-  /** The objects of this test, and those that it shares with its class, in closing order. */
+  /** The objects of this test, and those that it shares with its class. */
   private static List<TestObject> objectsOf(ExtensionContext context) {
     return Stream.of(GatewayOfTest.class, StoreOfTest.class, ClusterOfTest.class)
         .map(type -> (TestObject) context.getStore(NAMESPACE).get(type))
         .filter(Objects::nonNull)
         .toList();
-  }
-
-  private static void closeOwn(List<TestObject> objects, ExtensionContext context) {
-    objects.stream()
-        .filter(object -> object.owner().equals(context.getUniqueId()))
-        .forEach(TestObject::close);
   }
 
   /** A builder for the extension. Immutable: each call returns a new builder. */

@@ -14,19 +14,16 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** The store of a test, with its clock and its {@link TestStore} if it has them. */
 final class StoreOfTest implements TestObject {
-  private final String owner;
   private final ReplicatedStore store;
   private final @Nullable ManualTicker clock;
   private final @Nullable TestStore test;
   private final boolean isBean;
 
   private StoreOfTest(
-      String owner,
       ReplicatedStore store,
       @Nullable ManualTicker clock,
       @Nullable TestStore test,
       boolean isBean) {
-    this.owner = owner;
     this.store = store;
     this.clock = clock;
     this.test = test;
@@ -34,23 +31,22 @@ final class StoreOfTest implements TestObject {
   }
 
   /** A new in-memory store. */
-  static StoreOfTest create(
-      String owner, UnaryOperator<InMemoryOptions> options, boolean manualClock) {
+  static StoreOfTest create(UnaryOperator<InMemoryOptions> options, boolean manualClock) {
     ManualTicker ticker = manualClock ? new ManualTicker() : null;
     ReplicatedStore store =
         InMemoryStore.create(
             o -> ticker == null ? options.apply(o) : options.apply(o).ticker(ticker));
-    return new StoreOfTest(owner, store, ticker, null, false);
+    return new StoreOfTest(store, ticker, null, false);
   }
 
   /** A new {@link TestStore}. */
-  static StoreOfTest createWithFaults(String owner, UnaryOperator<InMemoryOptions> options) {
+  static StoreOfTest createWithFaults(UnaryOperator<InMemoryOptions> options) {
     TestStore test = TestStore.open(o -> options.apply(o).ticker(new ManualTicker()));
-    return new StoreOfTest(owner, test.store(), test.clock(), test, false);
+    return new StoreOfTest(test.store(), test.clock(), test, false);
   }
 
   /** The store of a Spring context, which other tests share and Spring closes. */
-  static Optional<StoreOfTest> ofBeans(String owner, ExtensionContext context) {
+  static Optional<StoreOfTest> ofBeans(ExtensionContext context) {
     Optional<TestStore> test = SpringContext.bean(context, TestStore.class);
     return SpringContext.bean(context, ReplicatedStore.class)
         .or(() -> test.map(TestStore::store))
@@ -60,7 +56,7 @@ final class StoreOfTest implements TestObject {
               source
                   .map(TestStore::clock)
                   .or(() -> SpringContext.bean(context, ManualTicker.class));
-          return new StoreOfTest(owner, store, clock.orElse(null), source.orElse(null), true);
+          return new StoreOfTest(store, clock.orElse(null), source.orElse(null), true);
         });
   }
 
@@ -101,11 +97,6 @@ final class StoreOfTest implements TestObject {
                   + " add a ManualTicker parameter to it");
     }
     return clock;
-  }
-
-  @Override
-  public String owner() {
-    return owner;
   }
 
   @Override

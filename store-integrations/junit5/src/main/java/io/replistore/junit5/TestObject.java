@@ -5,9 +5,6 @@ package io.replistore.junit5;
  * it automatically if a test ends before its extensions are called.
  */
 interface TestObject extends AutoCloseable {
-  /** The id of the test, or of the class, that has to close this. */
-  String owner();
-
   /** A description of its state, to diagnose a failed test. */
   String report();
 
