@@ -10,7 +10,6 @@ management:
   endpoints.web.exposure.include: health,metrics,replistore
   endpoint.health:
     show-details: always
-    probes.enabled: true
     group:
       liveness.include: livenessState,replistoreLiveness
       readiness.include: readinessState,replistoreReadiness

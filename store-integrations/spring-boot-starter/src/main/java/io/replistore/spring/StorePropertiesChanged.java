@@ -13,8 +13,7 @@ import java.util.Set;
  *
  * <p><b>Spring Cloud Context.</b> A change refreshes all beans, unless it only sets log levels.
  * {@code @RefreshScope} beans with {@code @Scheduled} methods are created again at once, so their
- * jobs continue. If that fails, the instance reports {@code DEGRADED}. Spring Cloud 4.3 keeps the
- * value of a deleted key in a properties class, so put the default value instead.
+ * jobs continue. If that fails, the instance reports {@code DEGRADED}.
  *
  * <p><b>Jasypt.</b> Encrypted values are read as described in {@link LiveConfigurations}.
  *

@@ -186,10 +186,10 @@ class CloudAndJasyptTest extends StoredPropertiesFixture {
       assertThat(flags.isBeta()).isTrue();
       assertThat(isInEffect()).isTrue();
 
-      // Spring Cloud 4.3 keeps the value, and 5.1 restores the default.
       store.kv().delete("/app/flags/beta");
       awaitApplied(context);
-      assertThat(isInEffect()).isEqualTo(!flags.isBeta());
+      assertThat(flags.isBeta()).isFalse();
+      assertThat(isInEffect()).isTrue();
 
       put(context, "flags/beta", "false");
       assertThat(isInEffect()).isTrue();

@@ -53,12 +53,10 @@ record CloudRefresh(ConfigurableApplicationContext context) {
         && !excluded.contains(bean.type().getName());
   }
 
-  /** Whether rebinding restores the default of a deleted property, which older versions omit. */
+  /** Whether rebinding restores the default of a deleted property. */
   boolean restoresDefaults(ConfiguredBean bean) {
     return Stream.of(bean.type().getDeclaredConstructors())
-            .anyMatch(one -> one.getParameterCount() == 0)
-        && Stream.of(ReflectionUtils.getAllDeclaredMethods(context.getBean(REBINDER).getClass()))
-            .anyMatch(method -> method.getName().equals("resetBeanToDefaults"));
+        .anyMatch(one -> one.getParameterCount() == 0);
   }
 
   private boolean publish(Object source, Set<String> names) {

@@ -28,7 +28,7 @@ final class Decryption {
         bean(context, "com.ulisesbocchio.jasyptspringboot.EncryptablePropertySourceConverter");
     if (converter != null) {
       // Otherwise a thread of the store would create the encryptor, while the start waits for that
-      // thread. Jasypt accepts a bean of either type.
+      // thread. Jasypt's compatibility module also accepts a bean of the second type.
       Object _ = bean(context, "com.ulisesbocchio.jasyptspringboot.crypto.StringEncryptor");
       Object _ = bean(context, "org.jasypt.encryption.StringEncryptor");
     }
