@@ -8,7 +8,7 @@
 
 java=${JAVA_HOME:+$JAVA_HOME/bin/}java
 if ! command -v "$java" >/dev/null; then
-  echo "error: cannot find $java: install Java 17 or later, or set JAVA_HOME" >&2
+  echo "error: cannot find $java: install Java 25 or later, or set JAVA_HOME" >&2
   exit 1
 fi
 
@@ -19,8 +19,8 @@ case $self in /*) ;; *) self=$PWD/$self ;; esac
 
 # Prints the JVM option that uses the class-data archive or prepares one; nothing if that is not
 # possible. One run lists the classes that it loads, and the next builds the archive before it
-# starts. The JVM can do both at exit, but then delays a shutdown, writes nothing when it is killed,
-# and on Java 17 lets concurrent processes read a partial file.
+# starts. The JVM can do both at exit, but then delays a shutdown, and writes nothing when it is
+# killed.
 archive_option() {
   case "${JAVA_OPTS:-} ${JDK_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-}" in
     *-Xshare* | *Archive* | *ClassList* | *-XX:AOT*) return ;;
@@ -65,7 +65,7 @@ archive_option() {
 }
 
 # Sets jsa to the usable archive, if any, and deletes the others. The name contains the size,
-# because Java 17 crashes on a truncated archive, as a power loss or an interrupted copy leaves it.
+# because a power loss can truncate an archive, and the JVM would then print errors at each start.
 find_archive() {
   jsa=
   for file in "$stem".*.jsa; do

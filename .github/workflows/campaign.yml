@@ -17,7 +17,7 @@ jobs:
       - uses: actions/setup-java@v4
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
       # Starts at a random seed. A failure prints the command that repeats it.
       - run: .ci/campaign 120
@@ -37,12 +37,12 @@ jobs:
       - uses: actions/setup-java@v4
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
-      # On Spring Boot 3.5 and then on 4, each from a random seed.
+      # Starts at a random seed.
       - run: >-
           ./mvnw -B -pl store-integrations/spring-boot-starter -am test -Dtest=JobCampaignTest
-          -Dsurefire.failIfNoSpecifiedTests=false -Dtest.boot4.phase=test -Dreplistore.minutes=15
+          -Dsurefire.failIfNoSpecifiedTests=false -Dreplistore.minutes=30
 
   soak:
     runs-on: ubuntu-latest
@@ -52,7 +52,7 @@ jobs:
       - uses: actions/setup-java@v4
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
       # Long enough to judge the disk, which grows until the first hour of history is compacted.
       - run: sudo env "JAVA_HOME=$JAVA_HOME" .ci/soak 240
       - if: always()
@@ -71,6 +71,6 @@ jobs:
       - uses: actions/setup-java@v4
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
       - run: .ci/planted-bugs

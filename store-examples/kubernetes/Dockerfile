@@ -4,7 +4,7 @@
 #   docker build -t orders store-examples/kubernetes
 
 FROM eclipse-temurin:25 AS java
-RUN jlink --add-modules java.base,java.logging,java.management,java.naming,jdk.crypto.ec,jdk.httpserver,jdk.naming.dns,jdk.unsupported --strip-debug --no-header-files --no-man-pages --output /java
+RUN jlink --add-modules java.base,java.logging,java.management,java.naming,jdk.httpserver,jdk.naming.dns,jdk.unsupported --strip-debug --no-header-files --no-man-pages --output /java
 
 FROM debian:stable-slim
 COPY --from=java /java /java

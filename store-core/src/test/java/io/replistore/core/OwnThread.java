@@ -5,7 +5,7 @@ import java.util.function.Supplier;
 
 /**
  * Runs a test's blocking task on a dedicated thread. On a two-CPU machine the common pool has one
- * thread, and since JDK 25 no spare ones.
+ * thread, and no spare ones.
  */
 public final class OwnThread {
   private OwnThread() {}

@@ -103,7 +103,7 @@ class RedeployTest {
 
   /**
    * Compares and hashes records. For each of the two, the JDK retains a component type of the last
-   * record class until another class takes its place or, since JDK 20, until memory is low.
+   * record class until another class takes its place or until memory is low.
    */
   public static final class Neighbour implements Consumer<Path> {
     private record Compared(Neighbour component) {}

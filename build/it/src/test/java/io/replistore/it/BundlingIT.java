@@ -115,8 +115,7 @@ class BundlingIT {
   }
 
   private static void run(String tool, Object... arguments) throws Exception {
-    List<String> command = Jdk.ofTheBuild().java();
-    command.addAll(List.of("-XX:TieredStopAtLevel=1", "build/bundling/" + tool + ".java"));
+    List<String> command = Jdk.java("-XX:TieredStopAtLevel=1", "build/bundling/" + tool + ".java");
     Stream.of(arguments).map(Object::toString).forEach(command::add);
     Programs.run(command, ROOT, Map.of());
   }

@@ -1,30 +1,23 @@
 package io.replistore.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.core.InMemoryStore;
-import io.replistore.core.Jdk;
 import io.replistore.gateway.EtcdGateway;
 import io.replistore.gateway.GatewayConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Applications that depend on the installed artifacts, each in a JVM of its own. */
 class OutsideTheBuildIT {
-  /** Stands for the JDK of the build; others are version numbers. */
-  private static final String BUILD = "build";
-
   @TempDir Path root;
 
   @Test
@@ -78,7 +71,7 @@ class OutsideTheBuildIT {
             EtcdGateway.open(store, GatewayConfig.builder().listen("127.0.0.1:0").build())) {
       String port = Integer.toString(gateway.addresses().get(0).getPort());
 
-      String printed = Programs.run(jdk(BUILD), "client", "example.Worker", port);
+      String printed = Programs.run("client", "example.Worker", port);
 
       assertThat(printed).endsWith("client: done\n");
       assertThat(store.kv().get("/jobs/nightly").utf8()).isEqualTo("done");
@@ -94,56 +87,38 @@ class OutsideTheBuildIT {
     }
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {BUILD, "25"})
-  void consumer_threeMembers_workAndLeaveTheHostUnchanged(String jdk) throws Exception {
-    String printed = Programs.run(jdk(jdk), "consumer", "example.Consumer", root.toString());
+  @Test
+  void consumer_threeMembers_workAndLeaveTheHostUnchanged() throws Exception {
+    String printed = Programs.run("consumer", "example.Consumer", root.toString());
     assertThat(printed).endsWith("consumer: done\n").doesNotContain("sun.misc.Unsafe");
-    report(jdk, printed);
+    report(printed);
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {BUILD, "25"})
-  void inMemory_withoutRocksDbAndRaft_works(String jdk) throws Exception {
-    String printed = Programs.run(jdk(jdk), "inmemory", "example.InMemory");
+  @Test
+  void inMemory_withoutRocksDbAndRaft_works() throws Exception {
+    String printed = Programs.run("inmemory", "example.InMemory");
     assertThat(printed).endsWith("inmemory: done\n");
   }
 
   /** The opened packages are for the host's Hessian, which otherwise prints many stack traces. */
   @ParameterizedTest
-  @CsvSource({BUILD + ",theirs-first", BUILD + ",ours-first", "25,theirs-first"})
-  void coexistence_anotherRaftInTheJvm_neitherAffectsTheOther(String jdk, String order)
-      throws Exception {
+  @ValueSource(strings = {"theirs-first", "ours-first"})
+  void coexistence_anotherRaftInTheJvm_neitherAffectsTheOther(String order) throws Exception {
     String printed =
         Programs.run(
-            jdk(jdk).opening("java.base/java.lang"),
             "coexistence",
+            "--add-opens=java.base/java.lang=ALL-UNNAMED",
             "example.Coexistence",
             root.toString(),
             order);
     assertThat(printed).endsWith("coexistence: done\n");
-    report(jdk + " " + order, printed);
+    report(printed);
   }
 
-  private static Jdk jdk(String name) throws IOException {
-    if (name.equals(BUILD)) {
-      return Jdk.ofTheBuild();
-    }
-    int major = Integer.parseInt(name);
-    assumeTrue(major != Jdk.ofTheBuild().major(), "that is the JDK of the build");
-    Optional<Jdk> found = Jdk.find(major);
-    if (found.isEmpty()) {
-      System.out.println(
-          "skipped: there is no JDK " + major + "; JAVA_HOME_" + major + " names one");
-    }
-    assumeTrue(found.isPresent(), "no JDK " + major);
-    return found.get();
-  }
-
-  private static void report(String where, String printed) {
+  private static void report(String printed) {
     printed
         .lines()
         .filter(line -> line.matches("(consumer|coexistence): .*"))
-        .forEach(line -> System.out.println("[" + where + "] " + line));
+        .forEach(System.out::println);
   }
 }

@@ -36,17 +36,16 @@ final class Programs {
   }
 
   /**
-   * Runs the program in its own JVM, which must exit by itself with status 0. Returns its output.
+   * Runs a JVM on the class path of the project, and returns its output. It must exit by itself
+   * with status 0.
    */
-  static String run(Jdk jdk, String project, String mainClass, String... args)
-      throws IOException, InterruptedException {
+  static String run(String project, String... arguments) throws IOException, InterruptedException {
     List<String> classPath = new ArrayList<>();
     classPath.add(directory(project).resolve("target/classes").toString());
     jars(project).forEach(jar -> classPath.add(jar.toString()));
-    List<String> command = jdk.java();
-    command.addAll(List.of("-Xmx512m", "-XX:TieredStopAtLevel=1"));
-    command.addAll(List.of("-cp", String.join(File.pathSeparator, classPath), mainClass));
-    command.addAll(List.of(args));
+    List<String> command = Jdk.java("-Xmx512m", "-XX:TieredStopAtLevel=1");
+    command.addAll(List.of("-cp", String.join(File.pathSeparator, classPath)));
+    command.addAll(List.of(arguments));
     return run(command, Path.of("").toAbsolutePath(), Map.of());
   }
 

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  * A message to the listener of a watcher. {@link Compacted} and {@link Closed} are the end of the
  * watch; no signal follows them.
  *
- * <p>From Java 21 on, the compiler checks that a {@code switch} handles all kinds of signals. On
- * Java 17, use {@link WatchHandler} instead.
+ * <p>The compiler checks that a {@code switch} handles all kinds of signals. {@link WatchHandler}
+ * has a method for each kind.
  */
 public sealed interface WatchSignal {
   /** Returns the changes in this signal, in order; empty unless it is {@link Events}. */

@@ -26,8 +26,6 @@ import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
-import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -147,10 +145,8 @@ class ThreadsTest {
   }
 
   @Test
-  @EnabledForJreRange(min = JRE.JAVA_21)
   void virtualThreads_areSimulated() throws Exception {
-    ExecutorService executor =
-        (ExecutorService) Executors.class.getMethod("newVirtualThreadPerTaskExecutor").invoke(null);
+    ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
 
     assertThat(executor.submit(() -> afterAMinute(1)).get()).isEqualTo(1);
     assertElapsed(Duration.ofMinutes(1));

@@ -96,7 +96,7 @@ class ProgramIT {
     assertThat(run(verbose).output()).contains(Main.class.getName() + " source: shared objects");
 
     Path archive = archives().get(0);
-    // Java 17 would crash when it verifies the missing half.
+    // The JVM would print errors about the missing half.
     byte[] truncated = Arrays.copyOf(Files.readAllBytes(archive), (int) Files.size(archive) / 2);
     Files.delete(archive);
     Files.write(archive, truncated);

@@ -56,7 +56,6 @@ class ExitInListenerTest {
       store.kv().put("k", "v");
     }
 
-    @SuppressWarnings("deprecation") // Its replacement needs JDK 19.
     private static void close(ReplicatedStore store) {
       store.close();
       long id = Thread.currentThread().threadId();

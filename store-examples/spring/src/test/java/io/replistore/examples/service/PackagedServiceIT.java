@@ -9,16 +9,12 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** The service in every packaging, on the oldest and the newest JDK. */
+/** The service in every packaging. */
 class PackagedServiceIT {
   private static final String MODULE = "io.replistore.examples.service";
 
@@ -34,13 +30,12 @@ class PackagedServiceIT {
     SHADED_JAR,
     MODULE_PATH;
 
-    List<String> options(Jdk jdk, Path directory) throws IOException, InterruptedException {
+    List<String> options(Path directory) throws IOException, InterruptedException {
       return switch (this) {
         case BOOT_JAR -> List.of("-jar", jar("service.jar"));
         case SHADED_JAR -> List.of("-jar", jar("service.jar.shaded"));
         case MODULE_PATH -> {
-          List<String> extract = jdk.java();
-          extract.addAll(List.of("-Djarmode=tools", "-jar", jar("service.jar"), "extract"));
+          List<String> extract = Jdk.java("-Djarmode=tools", "-jar", jar("service.jar"), "extract");
           extract.addAll(List.of("--destination", directory.resolve("modules").toString()));
           assertThat(new ProcessBuilder(extract).inheritIO().start().waitFor()).isZero();
           String libraries = directory.resolve("modules/lib").toString();
@@ -61,22 +56,13 @@ class PackagedServiceIT {
     }
   }
 
-  static Stream<Arguments> packingsAndJdks() throws IOException {
-    List<Jdk> jdks = new ArrayList<>(List.of(Jdk.ofTheBuild()));
-    Optional<Jdk> newest = Jdk.find(25);
-    newest.filter(jdk -> jdk.major() != Jdk.ofTheBuild().major()).ifPresent(jdks::add);
-    return jdks.stream()
-        .flatMap(jdk -> Stream.of(Packing.values()).map(packing -> Arguments.of(packing, jdk)));
-  }
-
   @ParameterizedTest
-  @MethodSource("packingsAndJdks")
-  void service_packaged_respondsAndExitsWithoutWarnings(Packing packing, Jdk jdk) throws Exception {
+  @EnumSource
+  void service_packaged_respondsAndExitsWithoutWarnings(Packing packing) throws Exception {
     List<Integer> ports = LoopbackPorts.free(2);
     int http = ports.get(0);
-    List<String> command = jdk.java();
-    command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
-    command.addAll(packing.options(jdk, directory));
+    List<String> command = Jdk.java("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
+    command.addAll(packing.options(directory));
     command.addAll(
         List.of(
             "--server.address=127.0.0.1",

@@ -101,7 +101,7 @@ public final class ParkHooks {
             + "; start threads and executors in the test, not in a static initializer");
   }
 
-  /** For {@code ForkJoinPool}, which bypasses {@link LockSupport} in newer JDKs. */
+  /** For {@code ForkJoinPool}, which bypasses {@link LockSupport}. */
   @Hook(value = INSTEAD, type = UNSAFE, methods = "park")
   public static void parkDirectly(Object unsafe, boolean isAbsolute, long time) {
     if (isAbsolute) {

@@ -185,21 +185,18 @@ public final class Scheduler {
     return new ArrayList<>(tasks.values());
   }
 
-  @SuppressWarnings("deprecation") // threadId() needs Java 19.
   synchronized @Nullable Task find(Thread thread) {
-    return tasks.get(thread.getId());
+    return tasks.get(thread.threadId());
   }
 
   /** Makes {@code thread}, which is about to start, a simulated thread. */
-  @SuppressWarnings("deprecation")
   synchronized void adopt(Thread thread, TaskGroup group) {
     Task task = new Task(this, thread, ++lastId, group, taskSeed + lastId);
     task.isKilled = isEnding || group.isDead;
-    tasks.put(thread.getId(), task);
+    tasks.put(thread.threadId(), task);
     wake(task);
   }
 
-  @SuppressWarnings("deprecation")
   void exit(Task me) {
     me.outerMonitors = 0;
     monitors.abandon(me);
@@ -208,7 +205,7 @@ public final class Scheduler {
       wakeIf(joiner, State.WAITING);
     }
     synchronized (this) {
-      tasks.remove(me.thread.getId());
+      tasks.remove(me.thread.threadId());
       if (tasks.isEmpty()) {
         Task.passTurn(null);
         notifyAll();

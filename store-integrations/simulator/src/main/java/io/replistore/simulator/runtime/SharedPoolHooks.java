@@ -105,7 +105,7 @@ public final class SharedPoolHooks {
     return own(ForkJoinPool.commonPool()).submit(task);
   }
 
-  /** Newer JDKs raise it on first use, and streams keep the value that they saw first. */
+  /** The JDK raises it on first use, and streams keep the value that they saw first. */
   @Hook(value = AFTER, type = POOL)
   public static int getCommonPoolParallelism(int real) {
     return 1;

@@ -216,13 +216,12 @@ public final class ThreadHooks {
     return task.deadline == Scheduler.FOREVER ? Thread.State.WAITING : Thread.State.TIMED_WAITING;
   }
 
-  @SuppressWarnings("deprecation") // threadId() needs Java 19.
   @Hook(
       value = INSTEAD,
       type = THREAD,
       methods = {"getId", "threadId"})
   public static long id(Thread thread) {
     Task task = find(thread);
-    return task == null ? thread.getId() : FIRST_ID + task.id;
+    return task == null ? thread.threadId() : FIRST_ID + task.id;
   }
 }

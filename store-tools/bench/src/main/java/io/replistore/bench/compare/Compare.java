@@ -49,7 +49,7 @@ import java.util.stream.Collectors;
  * <p>{@code -Dbench.baseline=} names a directory with the jars of an earlier release, which {@code
  * targets=} and {@code systems=} call {@code BASELINE}.
  *
- * <p>On JDK 21 and later, {@code -Dbench.virtual=true} runs clients on virtual threads.
+ * <p>{@code -Dbench.virtual=true} runs clients on virtual threads.
  */
 public final class Compare {
   private final Results results = new Results(Path.of("target", "compare"));

@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
-import java.security.Security;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,14 +27,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class WatchedFiles implements Supplier<SSLContext> {
   private static final Logger log = LoggerFactory.getLogger(WatchedFiles.class);
-
-  /**
-   * Before Java 22, curves come from a service provider module, which jdeps does not list. Without
-   * them, Java 17 cannot start TLS 1.3, and its TLS 1.2 has no forward secrecy.
-   */
-  private static final String NO_CURVES =
-      "this Java runtime has no elliptic curves, which the TLS handshake needs even with RSA keys;"
-          + " add the module jdk.crypto.ec";
 
   private final ContextFiles files;
   private final Predicate<X509Certificate> accepted;
@@ -82,9 +73,6 @@ public final class WatchedFiles implements Supplier<SSLContext> {
         reported = "";
         current = read;
         log.info("certificates loaded files={}", files.paths());
-        if (!hasEllipticCurves()) {
-          log.warn(NO_CURVES);
-        }
         return read;
       }
       return last;
@@ -107,9 +95,7 @@ public final class WatchedFiles implements Supplier<SSLContext> {
     if (last == null) {
       String value = cause instanceof FileSystemException e ? e.getFile() : null;
       throw new InvalidConfigException(
-          "tls",
-          value == null ? files.paths().toString() : value,
-          "cannot be used, " + reason + (hasEllipticCurves() ? "" : "; " + NO_CURVES));
+          "tls", value == null ? files.paths().toString() : value, "cannot be used, " + reason);
     }
     if (!reason.equals(reported)) {
       reported = reason;
@@ -119,10 +105,6 @@ public final class WatchedFiles implements Supplier<SSLContext> {
           reason);
     }
     return last;
-  }
-
-  private static boolean hasEllipticCurves() {
-    return Security.getAlgorithms("KeyFactory").contains("EC");
   }
 
   private List<Stamp> stamps() throws IOException {

@@ -21,7 +21,7 @@ import javax.net.ssl.SSLHandshakeException;
 
 /** Why a connection ended, in a few words. */
 final class Causes {
-  /** Newer JDKs put the name of the TLS alert before their message. */
+  /** The JDK puts the name of the TLS alert before its message. */
   private static final Pattern ALERT = Pattern.compile("^\\([a-z_]+\\) ");
 
   private static final String USAGE =

@@ -76,11 +76,9 @@ public final class TcpNetwork implements Network {
   private static final class NettySettings {
     private static final String NO_UNSAFE = "io.replistore.raft.shaded.netty.noUnsafe";
     private static final String ALLOCATOR = "io.replistore.raft.shaded.netty.allocator.type";
-    private static final int UNSAFE_WARNS_SINCE = 24;
 
     static {
-      if (Runtime.version().feature() >= UNSAFE_WARNS_SINCE
-          && System.getProperty(NO_UNSAFE) == null) {
+      if (System.getProperty(NO_UNSAFE) == null) {
         // Netty works without this, and with it the JVM would print a warning.
         System.setProperty(NO_UNSAFE, "true");
       }
