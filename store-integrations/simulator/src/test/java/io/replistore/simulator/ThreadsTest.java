@@ -153,6 +153,22 @@ class ThreadsTest {
   }
 
   @Test
+  void scopedValueAndPatternSwitch_workAcrossAWait() {
+    ScopedValue<Object> bound = ScopedValue.newInstance();
+
+    int result =
+        ScopedValue.where(bound, 1)
+            .call(() ->
+                switch (bound.get()) {
+                  case Integer number -> afterAMinute(number) + (Integer) bound.get();
+                  default -> 0;
+                });
+
+    assertThat(result).isEqualTo(2);
+    assertElapsed(Duration.ofMinutes(1));
+  }
+
+  @Test
   void spinLoop_waitsForASleepingThread_ends() {
     AtomicInteger flag = new AtomicInteger();
     var _ = Executors.newScheduledThreadPool(1).schedule(flag::incrementAndGet, 1, SECONDS);
