@@ -85,7 +85,7 @@ class SpringContextTest {
 
     @RegisterExtension
     final BeforeEachCallback lookUp =
-        context -> found.set(StoreOfTest.ofBeans("test", context).orElseThrow());
+        context -> found.set(StoreOfTest.ofBeans(context).orElseThrow());
 
     @Test
     void testStore_isRejectedWithTheRemedy() {
