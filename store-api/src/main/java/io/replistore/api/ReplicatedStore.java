@@ -13,7 +13,6 @@ import io.replistore.api.kv.Txn;
 import io.replistore.api.lease.Leases;
 import io.replistore.api.maintenance.Maintenance;
 import io.replistore.api.watch.Watches;
-import java.util.Objects;
 import java.util.concurrent.Executor;
 
 /**
@@ -102,18 +101,14 @@ public interface ReplicatedStore extends AutoCloseable {
   /**
    * Returns the asynchronous API with futures that complete on {@code executor}, for servers that
    * have their own threads. Reads are executed there too, so its threads also do the work of large
-   * ranges. Tasks that the executor rejects run as they do for {@link #async()}. A store that does
-   * not support a custom executor returns {@link #async()}.
+   * ranges. Tasks that the executor rejects run as they do for {@link #async()}.
    *
    * <p>Tasks are submitted to {@code executor} from threads that the whole member depends on, such
    * as the apply thread, so submitting must not block. If the executor runs a task on the
    * submitting thread, the dependent actions of the future must be short and must never wait,
    * especially not for this store.
    */
-  default AsyncStore async(Executor executor) {
-    Objects.requireNonNull(executor, "executor");
-    return async();
-  }
+  AsyncStore async(Executor executor);
 
   /**
    * Returns the status of this member, from its local state. Does not block, and needs no quorum.
@@ -131,9 +126,7 @@ public interface ReplicatedStore extends AutoCloseable {
   StoreMetrics metrics();
 
   /** Returns request latencies and other monitoring data of this member; never blocks. */
-  default Monitoring monitoring() {
-    return new Monitoring() {};
-  }
+  Monitoring monitoring();
 
   /**
    * Returns a namespace: the keys of this store that begin with {@code prefix}, as a store of their

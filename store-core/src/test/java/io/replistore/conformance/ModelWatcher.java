@@ -67,6 +67,16 @@ final class ModelWatcher implements Watcher {
   }
 
   @Override
+  public void suspend() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public void resume() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
   public boolean isEnded() {
     return isEnded;
   }

@@ -4,13 +4,16 @@ import io.replistore.api.Term;
 import io.replistore.api.cluster.ClusterHealth;
 import io.replistore.api.cluster.HealthListener;
 import io.replistore.api.cluster.LeadershipListener;
+import io.replistore.api.cluster.LocalHealth;
 import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.Membership;
 import io.replistore.api.cluster.MembershipListener;
 import io.replistore.api.cluster.Role;
+import io.replistore.api.cluster.RollbackWindow;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.core.internal.engine.state.ClusterState;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -68,6 +71,31 @@ record SimulatedMember(MemberId self) implements ClusterState {
 
   @Override
   public Subscription addListener(LeadershipListener listener) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public boolean isReady() {
+    return false;
+  }
+
+  @Override
+  public LocalHealth localHealth() {
+    return new LocalHealth("NO_QUORUM", false, false, "this member is not ready");
+  }
+
+  @Override
+  public Optional<RollbackWindow> rollbackWindow() {
+    return Optional.empty();
+  }
+
+  @Override
+  public void finalizeUpgrade() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public void awaitReady(Duration timeout) {
     throw new UnsupportedOperationException();
   }
 }

@@ -10,7 +10,6 @@ import io.replistore.api.error.ConfigRejectedException;
 import io.replistore.api.error.GuardFailedException;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.NotPermittedException;
-import io.replistore.api.internal.ProblemCheck;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -53,18 +52,9 @@ public interface Admin {
    *
    * <p>The cost is bounded: the call checks 1,000 recipes per list and 100 namespaces, and cuts the
    * check short after 3 s. A limit that is reached, or a read that fails, is listed as {@link
-   * Problem.Kind#UNCHECKED}. The default implementation omits health, namespaces, the quota and
-   * recent changes.
+   * Problem.Kind#UNCHECKED}.
    */
-  default List<Problem> problems() {
-    ProblemCheck check = new ProblemCheck(Instant.now(), revision -> Optional.empty());
-    check.recipes(
-        new ProblemCheck.Lists(
-            this::jobs, this::partitionGroups, this::configurations, this::queues, this::locks),
-        new ProblemCheck.Facts() {},
-        "");
-    return check.problems();
-  }
+  List<Problem> problems();
 
   /**
    * Returns the first 100 locks, semaphores or elections that are held; see {@link #locks(LockKind,
@@ -129,9 +119,7 @@ public interface Admin {
    * @return how many runs were requested; those that are already being repeated do not count
    * @throws InvalidArgumentException if {@code last} is before {@code first}
    */
-  default int rerun(String job, Instant first, Instant last) {
-    throw new UnsupportedOperationException(getClass().getName() + " cannot rerun a series");
-  }
+  int rerun(String job, Instant first, Instant last);
 
   /**
    * Accepts that a series of {@linkplain JobSummary#failures failed runs} is never repeated. Views
@@ -142,9 +130,7 @@ public interface Admin {
    * @return false if the job has no failed run in that range; nothing has changed
    * @throws InvalidArgumentException if {@code last} is before {@code first}
    */
-  default boolean dismiss(String job, Instant first, Instant last) {
-    throw new UnsupportedOperationException(getClass().getName() + " cannot dismiss runs");
-  }
+  boolean dismiss(String job, Instant first, Instant last);
 
   /**
    * Deletes the records of a job that was removed or renamed, with its failures. Views and alerts
@@ -168,9 +154,7 @@ public interface Admin {
    * @param job a {@link JobSummary#id}
    * @return false if there is no such job, or it is in use; nothing has changed
    */
-  default boolean dismissJob(String job) {
-    throw new UnsupportedOperationException(getClass().getName() + " cannot dismiss a job");
-  }
+  boolean dismissJob(String job);
 
   /** Returns the first 100 queues; see {@link #queues(QueueKind, UnaryOperator)}. */
   default Page<QueueStatus> queues(QueueKind kind) {
@@ -242,9 +226,7 @@ public interface Admin {
    * Returns the stored values of a configuration, valid or not. Pass their revision to {@link
    * #change}.
    */
-  default ConfigVersion<ConfigValues> values(Bytes prefix) {
-    throw new UnsupportedOperationException(getClass().getName() + " cannot show a configuration");
-  }
+  ConfigVersion<ConfigValues> values(Bytes prefix);
 
   /** Works like {@link #values(Bytes)}, for the UTF-8 encoding of {@code prefix}. */
   default ConfigVersion<ConfigValues> values(String prefix) {
@@ -256,9 +238,7 @@ public interface Admin {
    *
    * @throws InvalidArgumentException if the history has no such version
    */
-  default ConfigValues values(Bytes prefix, Revision revision) {
-    throw new UnsupportedOperationException(getClass().getName() + " cannot show a configuration");
-  }
+  ConfigValues values(Bytes prefix, Revision revision);
 
   /** Works like {@link #values(Bytes, Revision)}, for the UTF-8 encoding of {@code prefix}. */
   default ConfigValues values(String prefix, Revision revision) {
@@ -273,9 +253,7 @@ public interface Admin {
    * <p>Call this after a {@link #change} to learn whether that has an effect: it waits about a
    * second for the views to apply the stored values.
    */
-  default List<ConfigSetting> settings(Bytes prefix) {
-    return List.of();
-  }
+  List<ConfigSetting> settings(Bytes prefix);
 
   /** Works like {@link #settings(Bytes)}, for the UTF-8 encoding of {@code prefix}. */
   default List<ConfigSetting> settings(String prefix) {
@@ -299,10 +277,7 @@ public interface Admin {
    * @throws ConfigRejectedException if a view rejects the result; nothing has changed
    * @throws InvalidArgumentException if this instance has no open view to validate the result
    */
-  default Revision change(Bytes prefix, Revision seen, Consumer<ConfigEdit> edit) {
-    throw new UnsupportedOperationException(
-        getClass().getName() + " cannot change a configuration");
-  }
+  Revision change(Bytes prefix, Revision seen, Consumer<ConfigEdit> edit);
 
   /**
    * Works like {@link #change(Bytes, Revision, Consumer)}, for the UTF-8 encoding of {@code
@@ -339,9 +314,7 @@ public interface Admin {
    * @throws GuardFailedException if the configuration has changed after {@code seen}; nothing has
    *     changed
    */
-  default Revision revert(Bytes prefix, Revision revision, Revision seen) {
-    throw new UnsupportedOperationException(getClass().getName() + " cannot revert conditionally");
-  }
+  Revision revert(Bytes prefix, Revision revision, Revision seen);
 
   /**
    * Works like {@link #revert(Bytes, Revision, Revision)}, for the UTF-8 encoding of {@code
@@ -361,9 +334,7 @@ public interface Admin {
    *     erased
    * @throws InvalidArgumentException if the prefix has neither a history nor an open view
    */
-  default void eraseHistory(Bytes prefix, Revision seen) {
-    throw new UnsupportedOperationException(getClass().getName() + " cannot erase a history");
-  }
+  void eraseHistory(Bytes prefix, Revision seen);
 
   /**
    * Works like {@link #eraseHistory(Bytes, Revision)}, for the UTF-8 encoding of {@code prefix}.

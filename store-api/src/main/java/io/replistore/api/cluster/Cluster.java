@@ -20,9 +20,7 @@ import java.util.Optional;
  */
 public interface Cluster {
   /** Returns the name of the cluster, which all its members have in their configuration. */
-  default String name() {
-    return "local";
-  }
+  String name();
 
   /** Returns the name of this member. */
   MemberId self();
@@ -94,19 +92,13 @@ public interface Cluster {
    * not running, because an orchestrator may start them only after this member is ready. That takes
    * 30 seconds after a start, and five minutes after a lost quorum.
    */
-  default boolean isReady() {
-    return leader().isPresent();
-  }
+  boolean isReady();
 
   /**
    * Returns the readiness and health of this member, with the reason. Never blocks, and never
    * throws.
    */
-  default LocalHealth localHealth() {
-    return isReady()
-        ? new LocalHealth("SERVING", true, true, "")
-        : new LocalHealth("NO_QUORUM", false, false, "this member is not ready");
-  }
+  LocalHealth localHealth();
 
   /**
    * Returns whether the members can return to the previous release, and for how long. Never blocks,
@@ -115,9 +107,7 @@ public interface Cluster {
    * @return empty if the cluster uses the storage format of this release, in memory, and on a
    *     client
    */
-  default Optional<RollbackWindow> rollbackWindow() {
-    return Optional.empty();
-  }
+  Optional<RollbackWindow> rollbackWindow();
 
   /**
    * Ends the {@link #rollbackWindow} now, and switches to the storage format of this release.
@@ -131,7 +121,7 @@ public interface Cluster {
    * @throws io.replistore.api.error.NotPermittedException on a client, in a namespace, and on a
    *     read-only store
    */
-  default void finalizeUpgrade() {}
+  void finalizeUpgrade();
 
   /**
    * Waits until {@link #isReady}. If this member has stopped itself, throws the failure that
@@ -141,12 +131,7 @@ public interface Cluster {
    *     gives the reason
    * @throws StoreClosedException if the store is closed
    */
-  default void awaitReady(Duration timeout) {
-    Objects.requireNonNull(timeout, "timeout");
-    if (!isReady()) {
-      throw new UnavailableException("this member is not ready");
-    }
-  }
+  void awaitReady(Duration timeout);
 
   /**
    * Calls {@code listener} whenever the leader changes; see {@link LeadershipListener} for

@@ -3,7 +3,6 @@ package io.replistore.api.cluster;
 import io.replistore.api.error.QuorumAtRiskException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 
 /**
  * Adds and removes members of the cluster while it runs. Every call can be made on any member that
@@ -121,9 +120,7 @@ public interface Membership {
    * @throws io.replistore.api.error.MemberNotFoundException if there is no such member
    * @throws QuorumAtRiskException as for {@link #remove}
    */
-  default List<Member> forget(MemberId id) {
-    return remove(id);
-  }
+  List<Member> forget(MemberId id);
 
   /**
    * Replaces a member that is permanently lost: removes {@code lost}, then {@link #add}s {@code
@@ -187,7 +184,5 @@ public interface Membership {
    * @throws io.replistore.api.error.UnavailableException if this member is still a member after the
    *     timeout
    */
-  default void leave(Duration timeout) {
-    throw new QuorumAtRiskException(1, Set.of(), Set.of());
-  }
+  void leave(Duration timeout);
 }

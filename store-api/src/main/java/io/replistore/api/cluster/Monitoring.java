@@ -19,7 +19,7 @@ import javax.net.ssl.SSLContext;
  * gauge("leases", store.monitoring().leases());
  * }</pre>
  *
- * <p>More metrics may be added. A store that does not support one reports 0.
+ * <p>A store reports 0 for what it does not have, as a client does for leases.
  */
 public interface Monitoring {
   /**
@@ -28,66 +28,48 @@ public interface Monitoring {
    *
    * @return a subscription to close to remove the listener
    */
-  default Subscription addTimingListener(TimingListener listener) {
-    return () -> {};
-  }
+  Subscription addTimingListener(TimingListener listener);
 
   /**
    * Returns the free space on this member's data volume, measured every few seconds. Empty for a
    * store without a disk, and if the file system reports no plausible value.
    */
-  default OptionalLong diskFreeBytes() {
-    return OptionalLong.empty();
-  }
+  OptionalLong diskFreeBytes();
 
   /**
    * Returns the part of {@link StoreStatus#liveBytes} that the store frees by itself near its
    * quota: the history with the default compaction, and otherwise 0.
    */
-  default long reclaimableBytes() {
-    return 0;
-  }
+  long reclaimableBytes();
 
   /** Returns the number of leases. */
-  default int leases() {
-    return 0;
-  }
+  int leases();
 
   /**
    * Returns the number of puts that this member has applied since it was opened, whichever member
    * received them, including those in transactions.
    */
-  default long puts() {
-    return 0;
-  }
+  long puts();
 
   /**
    * Returns the number of deletes that this member has applied since it was opened. A range delete
    * counts as one, however many keys it matched; when a lease ends, each of its keys counts as one.
    */
-  default long deletes() {
-    return 0;
-  }
+  long deletes();
 
   /** Returns how often this member has replaced its data with a fresh copy since it was opened. */
-  default long repairs() {
-    return 0;
-  }
+  long repairs();
 
   /**
    * Returns the number of slow watchers, which are catching up from the history. Their listeners
    * cannot keep up with the writes, or they started at an old revision.
    */
-  default int watchersBehind() {
-    return 0;
-  }
+  int watchersBehind();
 
   /**
    * Returns the lag of the slowest of {@link #watchersBehind}, in revisions; 0 if there is none.
    */
-  default long watcherLagMax() {
-    return 0;
-  }
+  long watcherLagMax();
 
   /**
    * Returns the share of this member's {@code memoryBytes} that an etcd gateway may use, in bytes.
@@ -97,25 +79,19 @@ public interface Monitoring {
   }
 
   /** Returns the bytes that this member has sent to and received from its peers. */
-  default PeerTraffic peerTraffic() {
-    return PeerTraffic.NONE;
-  }
+  PeerTraffic peerTraffic();
 
   /**
    * Returns the status of each backup schedule of this member, in the order in which they were
    * scheduled.
    */
-  default List<BackupStatus> scheduledBackups() {
-    return List.of();
-  }
+  List<BackupStatus> scheduledBackups();
 
   /**
    * Returns the status of the autopilot on the leader; empty on all other members. {@link
    * Membership#autopilotStatus} queries the leader instead.
    */
-  default Optional<AutopilotStatus> autopilotStatus() {
-    return Optional.empty();
-  }
+  Optional<AutopilotStatus> autopilotStatus();
 
   /**
    * Returns the TLS certificates that this member depends on: its own chain and its CA, for the
@@ -123,9 +99,7 @@ public interface Monitoring {
    * replaced certificate shows up within 10 seconds. Of an {@code SSLContext} that the application
    * has built, only the chain that it presents is known.
    */
-  default List<CertificateStatus> certificates() {
-    return List.of();
-  }
+  List<CertificateStatus> certificates();
 
   /**
    * Adds the certificates of {@code contexts} to {@link #certificates}, so that their expiry is
@@ -146,7 +120,5 @@ public interface Monitoring {
    * io.replistore.api.config.ConfigView#prefix}. {@link Alarm#CONFIG_REJECTED} is raised while
    * there is one.
    */
-  default Map<Bytes, ConfigRejection> rejectedConfigurations() {
-    return Map.of();
-  }
+  Map<Bytes, ConfigRejection> rejectedConfigurations();
 }

@@ -45,8 +45,5 @@ public interface Candidacy extends AutoCloseable {
    * database.close(); // the leader's work has stopped
    * }</pre>
    */
-  default CompletableFuture<Void> withdraw() {
-    close();
-    return CompletableFuture.completedFuture(null);
-  }
+  CompletableFuture<Void> withdraw();
 }

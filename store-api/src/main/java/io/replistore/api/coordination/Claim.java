@@ -56,17 +56,13 @@ public interface Claim extends Fenced, AutoCloseable {
    * claim by 0.5.0 or 0.6.0 drops the forgiven ones. Claims by versions before 0.4.0 are not
    * counted.
    */
-  default long deliveries() {
-    throw new UnsupportedOperationException("this claim does not count deliveries");
-  }
+  long deliveries();
 
   /**
    * Why the item is a dead letter. Empty for other items, and for a dead letter that 0.4.0 has
    * moved or claimed, or whose value left no space in the request.
    */
-  default Optional<DeadLetter> deadLetter() {
-    return Optional.empty();
-  }
+  Optional<DeadLetter> deadLetter();
 
   /**
    * Moves a dead letter back to its queue, in one transaction, which completes this claim. The item
@@ -83,9 +79,7 @@ public interface Claim extends Fenced, AutoCloseable {
    * @throws IllegalStateException if the claim is not from {@link ItemQueue#deadLetters}, or {@link
    *     #complete} may have removed the item
    */
-  default void redrive() {
-    throw new UnsupportedOperationException("this claim cannot be redriven");
-  }
+  void redrive();
 
   /**
    * Removes the item permanently. If the response is lost, the outcome is looked up in the history
@@ -133,17 +127,13 @@ public interface Claim extends Fenced, AutoCloseable {
    * @throws InvalidDurationException if {@code delay} is negative or too long; the claim is still
    *     held
    */
-  default void release(Duration delay) {
-    throw new UnsupportedOperationException("this claim cannot be released with a delay");
-  }
+  void release(Duration delay);
 
   /**
    * As {@link #release(Duration)}. If the item becomes a dead letter, it keeps {@code error} as its
    * {@link DeadLetter#error}.
    */
-  default void release(Duration delay, String error) {
-    release(delay);
-  }
+  void release(Duration delay, String error);
 
   /** The same as {@link #release()}, also after {@link #complete} has failed. */
   @Override

@@ -116,14 +116,8 @@ public interface Coordination extends SessionRecipes {
   }
 
   /** As {@link #config(Bytes, ConfigReader)}, with options. */
-  default <T> ConfigView<T> config(
-      Bytes prefix, ConfigReader<T> reader, UnaryOperator<ConfigOptions> options) {
-    if (!options.apply(ConfigOptions.DEFAULT).equals(ConfigOptions.DEFAULT)) {
-      throw new UnsupportedOperationException(
-          getClass().getName() + " has no configuration options");
-    }
-    return config(prefix, reader);
-  }
+  <T> ConfigView<T> config(
+      Bytes prefix, ConfigReader<T> reader, UnaryOperator<ConfigOptions> options);
 
   /** As {@link #config(String, ConfigReader)}, with options. */
   default <T> ConfigView<T> config(
@@ -144,10 +138,7 @@ public interface Coordination extends SessionRecipes {
    * @throws UnavailableException if the store cannot be reached, or the thread was interrupted
    * @throws IndeterminateException if it is not known whether the key was put
    */
-  default EphemeralKey ephemeralKey(
-      Bytes key, Bytes value, UnaryOperator<RegistrationOptions> options) {
-    throw new UnsupportedOperationException(getClass().getName() + " has no ephemeral keys");
-  }
+  EphemeralKey ephemeralKey(Bytes key, Bytes value, UnaryOperator<RegistrationOptions> options);
 
   /** As {@link #ephemeralKey(Bytes, Bytes, UnaryOperator)}, for UTF-8 strings. */
   default EphemeralKey ephemeralKey(
@@ -205,7 +196,5 @@ public interface Coordination extends SessionRecipes {
   }
 
   /** As {@link #admin()}, on behalf of a user. */
-  default Admin admin(UnaryOperator<AdminOptions> options) {
-    throw new UnsupportedOperationException(getClass().getName() + " has no admin API");
-  }
+  Admin admin(UnaryOperator<AdminOptions> options);
 }

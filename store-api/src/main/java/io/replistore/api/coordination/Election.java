@@ -58,10 +58,7 @@ public interface Election {
    * ElectionOptions#handOverTimeout hand-over timeout}, so that after a resignation or withdrawal
    * the next leader starts only when this one has stopped its work.
    */
-  default Candidacy join(
-      Bytes value, CandidateListener listener, UnaryOperator<ElectionOptions> options) {
-    throw new UnsupportedOperationException("this election does not support options");
-  }
+  Candidacy join(Bytes value, CandidateListener listener, UnaryOperator<ElectionOptions> options);
 
   /**
    * As {@link #join(Bytes, CandidateListener, UnaryOperator)}, for the UTF-8 encoding of {@code
@@ -90,9 +87,7 @@ public interface Election {
    * @throws HoldLostException if the session has already ended
    * @throws StoreClosedException if the store is closed
    */
-  default LeaderWorker worker(LeaderHandler handler, UnaryOperator<ElectionOptions> options) {
-    throw new UnsupportedOperationException("this election has no workers");
-  }
+  LeaderWorker worker(LeaderHandler handler, UnaryOperator<ElectionOptions> options);
 
   /**
    * The leader, from a linearizable read; empty if there is none. Blocks for at most the store's

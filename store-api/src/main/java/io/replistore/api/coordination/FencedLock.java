@@ -91,14 +91,10 @@ public interface FencedLock {
    * cancelled. This does not cover a lock that one stage hands to the next, so prefer {@link
    * #withLockAsync}.
    */
-  default CompletableFuture<HeldLock> lockAsync(Duration timeout) {
-    throw new UnsupportedOperationException("this lock has no asynchronous API");
-  }
+  CompletableFuture<HeldLock> lockAsync(Duration timeout);
 
   /** Like {@link #tryLock}, without blocking; see {@link #lockAsync}. */
-  default CompletableFuture<Optional<HeldLock>> tryLockAsync() {
-    throw new UnsupportedOperationException("this lock has no asynchronous API");
-  }
+  CompletableFuture<Optional<HeldLock>> tryLockAsync();
 
   /**
    * Acquires the lock like {@link #lockAsync}, calls {@code work}, and releases the lock when the

@@ -76,9 +76,7 @@ public interface FencedSemaphore {
    * Like {@link #acquire(int, Duration)}, but no thread waits. Cancellation works as for {@link
    * FencedLock#lockAsync}.
    */
-  default CompletableFuture<HeldPermits> acquireAsync(int permits, Duration timeout) {
-    throw new UnsupportedOperationException("this semaphore has no asynchronous API");
-  }
+  CompletableFuture<HeldPermits> acquireAsync(int permits, Duration timeout);
 
   /** Tries to acquire one permit; see {@link #tryAcquireAsync(int)}. */
   default CompletableFuture<Optional<HeldPermits>> tryAcquireAsync() {
@@ -86,9 +84,7 @@ public interface FencedSemaphore {
   }
 
   /** Like {@link #tryAcquire(int)}, without blocking; see {@link FencedLock#lockAsync}. */
-  default CompletableFuture<Optional<HeldPermits>> tryAcquireAsync(int permits) {
-    throw new UnsupportedOperationException("this semaphore has no asynchronous API");
-  }
+  CompletableFuture<Optional<HeldPermits>> tryAcquireAsync(int permits);
 
   /** Runs {@code work} with one permit; see {@link #withPermitsAsync(int, Duration, Function)}. */
   default <T extends @Nullable Object> CompletableFuture<T> withPermitsAsync(

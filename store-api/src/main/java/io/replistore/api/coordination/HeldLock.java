@@ -29,7 +29,5 @@ public interface HeldLock extends Fenced, AutoCloseable {
    * Like {@link #close}, without blocking. The future completes when {@code close} would return,
    * and never fails. Cancelling it does not stop the release.
    */
-  default CompletableFuture<Void> closeAsync() {
-    throw new UnsupportedOperationException("this lock has no asynchronous API");
-  }
+  CompletableFuture<Void> closeAsync();
 }

@@ -22,7 +22,5 @@ public interface HeldPermits extends Fenced, AutoCloseable {
   void close();
 
   /** Releases all the permits; the contract of {@link HeldLock#closeAsync} applies. */
-  default CompletableFuture<Void> closeAsync() {
-    throw new UnsupportedOperationException("this semaphore has no asynchronous API");
-  }
+  CompletableFuture<Void> closeAsync();
 }

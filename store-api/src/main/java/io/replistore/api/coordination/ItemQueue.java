@@ -68,9 +68,7 @@ public interface ItemQueue {
    * Starts a worker, which the caller must close. Does not wait for the store. The worker uses the
    * same session as a {@link #consumer}, and completes one item and claims the next in one write.
    */
-  default QueueWorker worker(QueueHandler handler, UnaryOperator<WorkerOptions> options) {
-    throw new UnsupportedOperationException("this queue has no workers");
-  }
+  QueueWorker worker(QueueHandler handler, UnaryOperator<WorkerOptions> options);
 
   /**
    * The dead-letter queue: the items that used up {@link QueueOptions#deliveriesMax}, in the order
@@ -82,7 +80,5 @@ public interface ItemQueue {
    * new {@link Claim#added} revision and delivery count. {@link Claim#deadLetter} has the reason,
    * and {@link Claim#redrive} returns one to this queue.
    */
-  default SharedQueue deadLetters() {
-    throw new UnsupportedOperationException("this queue has no dead-letter queue");
-  }
+  SharedQueue deadLetters();
 }

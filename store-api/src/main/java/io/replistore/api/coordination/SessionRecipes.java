@@ -47,9 +47,7 @@ public interface SessionRecipes {
    * @throws InvalidArgumentException if {@code name} is empty, or {@code count} is not from 1 to
    *     {@link PartitionGroup#COUNT_MAX}
    */
-  default PartitionGroup partitions(String name, int count) {
-    throw new UnsupportedOperationException(getClass().getName() + " has no partition groups");
-  }
+  PartitionGroup partitions(String name, int count);
 
   /**
    * Schedules a job with the default options; see {@link #schedule(String, Schedule, JobHandler,
@@ -70,10 +68,8 @@ public interface SessionRecipes {
    * @throws io.replistore.api.error.HoldLostException if the session has already ended
    * @throws io.replistore.api.error.StoreClosedException if the store is closed
    */
-  default ScheduledJob schedule(
-      String name, Schedule schedule, JobHandler handler, UnaryOperator<JobOptions> options) {
-    throw new UnsupportedOperationException(getClass().getName() + " has no scheduled jobs");
-  }
+  ScheduledJob schedule(
+      String name, Schedule schedule, JobHandler handler, UnaryOperator<JobOptions> options);
 
   /**
    * A new participant of the double barrier with that name, which counts as long as the session

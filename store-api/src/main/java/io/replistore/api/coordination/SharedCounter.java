@@ -59,9 +59,7 @@ public interface SharedCounter {
    *     for this counter; nothing has changed
    * @throws IndeterminateException if it is not known whether {@code delta} was added
    */
-  default CounterValue addAndGet(long delta) {
-    return updateAndGet(value -> Math.addExact(value, delta));
-  }
+  CounterValue addAndGet(long delta);
 
   /** Adds one; see {@link #addAndGet}. */
   default CounterValue incrementAndGet() {
@@ -105,17 +103,13 @@ public interface SharedCounter {
   CounterSwap compareAndSet(CounterValue expected, long update);
 
   /** Like {@link #get}, without blocking. */
-  default CompletableFuture<CounterValue> getAsync() {
-    throw new UnsupportedOperationException("this counter has no asynchronous API");
-  }
+  CompletableFuture<CounterValue> getAsync();
 
   /**
    * Like {@link #addAndGet}, without blocking. Cancelling the future does not withdraw the
    * addition.
    */
-  default CompletableFuture<CounterValue> addAndGetAsync(long delta) {
-    throw new UnsupportedOperationException("this counter has no asynchronous API");
-  }
+  CompletableFuture<CounterValue> addAndGetAsync(long delta);
 
   /** Adds one; see {@link #addAndGetAsync}. */
   default CompletableFuture<CounterValue> incrementAndGetAsync() {
@@ -128,12 +122,8 @@ public interface SharedCounter {
   }
 
   /** Like {@link #compareAndSet(long, long)}, without blocking. */
-  default CompletableFuture<CounterSwap> compareAndSetAsync(long expected, long update) {
-    throw new UnsupportedOperationException("this counter has no asynchronous API");
-  }
+  CompletableFuture<CounterSwap> compareAndSetAsync(long expected, long update);
 
   /** Like {@link #compareAndSet(CounterValue, long)}, without blocking. */
-  default CompletableFuture<CounterSwap> compareAndSetAsync(CounterValue expected, long update) {
-    throw new UnsupportedOperationException("this counter has no asynchronous API");
-  }
+  CompletableFuture<CounterSwap> compareAndSetAsync(CounterValue expected, long update);
 }

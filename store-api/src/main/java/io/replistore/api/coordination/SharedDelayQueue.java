@@ -51,9 +51,7 @@ public interface SharedDelayQueue extends ItemQueue {
    *
    * @throws QueueFullException if the queue is full
    */
-  default QueueAddition addition(Bytes value, Duration delay) {
-    throw new UnsupportedOperationException("this queue cannot add items in a transaction");
-  }
+  QueueAddition addition(Bytes value, Duration delay);
 
   /** As {@link #addition(Bytes, Duration)}, for the UTF-8 encoding of {@code value}. */
   default QueueAddition addition(String value, Duration delay) {

@@ -40,9 +40,7 @@ public interface SharedPriorityQueue extends ItemQueue {
    *
    * @throws QueueFullException if the queue is full
    */
-  default QueueAddition addition(Bytes value, int priority) {
-    throw new UnsupportedOperationException("this queue cannot add items in a transaction");
-  }
+  QueueAddition addition(Bytes value, int priority);
 
   /** As {@link #addition(Bytes, int)}, for the UTF-8 encoding of {@code value}. */
   default QueueAddition addition(String value, int priority) {

@@ -44,9 +44,7 @@ public interface SharedQueue extends ItemQueue {
    *
    * @throws QueueFullException if the queue is full
    */
-  default QueueAddition addition(Bytes value) {
-    throw new UnsupportedOperationException("this queue cannot add items in a transaction");
-  }
+  QueueAddition addition(Bytes value);
 
   /** As {@link #addition(Bytes)}, for the UTF-8 encoding of {@code value}. */
   default QueueAddition addition(String value) {

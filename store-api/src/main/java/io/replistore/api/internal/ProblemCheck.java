@@ -33,9 +33,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * One call of {@code Admin.problems}: reads the lists within limits. Not thread-safe.
  *
- * <p>This class and {@link ProblemRules} are in {@code store-api} because the default method needs
- * them, also without {@code store-core}. They see only the values that the lists return. A rule
- * that needs the store, such as that for the quota, belongs in {@code store-core}.
+ * <p>This class and {@link ProblemRules} are in {@code store-api} because the gateway and the
+ * meters need them without {@code store-core}. They see only the values that the lists return. A
+ * rule that needs the store, such as that for the quota, belongs in {@code store-core}.
  */
 public final class ProblemCheck {
   /** A client needs several requests per recipe. After this time, each list gets only one step. */

@@ -156,12 +156,8 @@ public interface KeySpace<K, V> {
    * @param key the exclusive bound, which need not exist. A key whose encoding is empty is lower
    *     than all others
    * @throws InvalidArgumentException if the query sorts by something other than the key
-   * @throws UnsupportedOperationException if an application's own implementation does not override
-   *     this method
    */
-  default Entries<K, V> entriesAfter(K key, UnaryOperator<KeyQuery<K>> query) {
-    throw new UnsupportedOperationException(getClass().getName() + " has no entriesAfter");
-  }
+  Entries<K, V> entriesAfter(K key, UnaryOperator<KeyQuery<K>> query);
 
   /** Streams all entries linearizably; see {@link #stream(UnaryOperator)}. */
   default Stream<Entry<K, V>> stream() {

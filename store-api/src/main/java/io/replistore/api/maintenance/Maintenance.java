@@ -65,9 +65,7 @@ public interface Maintenance {
    *     is no leader, or because it had to install a snapshot from the leader meanwhile
    * @throws StoreClosedException if the store is closed, also while the backup is being made
    */
-  default BackupResult backup(Path file, UnaryOperator<BackupOptions> options) {
-    throw new UnsupportedOperationException("this store cannot make backups");
-  }
+  BackupResult backup(Path file, UnaryOperator<BackupOptions> options);
 
   /**
    * Writes a backup to {@code out}, which the caller closes, and syncs if necessary. The backup is
@@ -76,9 +74,7 @@ public interface Maintenance {
    *
    * @throws BackupFailedException if {@code out} throws
    */
-  default BackupResult backup(OutputStream out, UnaryOperator<BackupOptions> options) {
-    throw new UnsupportedOperationException("this store cannot make backups");
-  }
+  BackupResult backup(OutputStream out, UnaryOperator<BackupOptions> options);
 
   /**
    * Schedules hourly backups with the {@linkplain BackupSchedule#DEFAULT default schedule}; see
@@ -105,8 +101,5 @@ public interface Maintenance {
    * @return a handle that reports the status, and stops the backups when it is closed
    * @throws StoreClosedException if the store is closed
    */
-  default ScheduledBackups scheduleBackups(
-      BackupTarget target, UnaryOperator<BackupSchedule> schedule) {
-    throw new UnsupportedOperationException("this store cannot make backups");
-  }
+  ScheduledBackups scheduleBackups(BackupTarget target, UnaryOperator<BackupSchedule> schedule);
 }

@@ -24,13 +24,12 @@ public interface Watcher extends AutoCloseable {
    * block. A signal that is already in flight still arrives. Changes made in the meantime are
    * delivered later, from the history if necessary; if they have been compacted by then, the
    * watcher may receive {@link WatchSignal.Compacted} after it is resumed. The last signal is
-   * delivered even while the watcher is suspended. If the store does not support suspension,
-   * delivery continues.
+   * delivered even while the watcher is suspended.
    */
-  default void suspend() {}
+  void suspend();
 
   /** Resumes delivery after {@link #suspend}. */
-  default void resume() {}
+  void resume();
 
   /** Returns whether the last signal has been delivered. */
   boolean isEnded();

@@ -14,6 +14,7 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.Membership;
 import io.replistore.api.cluster.MembershipListener;
 import io.replistore.api.cluster.Role;
+import io.replistore.api.cluster.RollbackWindow;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
@@ -225,6 +226,16 @@ final class NodeCluster implements ClusterState {
             .or(() -> log.absence(node));
     Set<Alarm> alarms = state.alarms();
     return state.alarmSources().explained(memberState().health(alarms, detail), alarms);
+  }
+
+  @Override
+  public Optional<RollbackWindow> rollbackWindow() {
+    return Optional.empty();
+  }
+
+  @Override
+  public void finalizeUpgrade() {
+    // A store in memory always has the format of this release.
   }
 
   /** Does not wait, because only the test can end an outage. */

@@ -16,7 +16,6 @@ import io.replistore.core.InMemoryStore;
 import io.replistore.gateway.Chromium.Screen;
 import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
-import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
@@ -325,7 +324,7 @@ class ApplicationBrowserTest {
             new Class<?>[] {type},
             (proxy, method, arguments) -> {
               if (method.getName().equals("problems")) {
-                return InvocationHandler.invokeDefault(proxy, method);
+                return ListedProblems.of((Admin) proxy);
               }
               return method.getName().equals(name) ? result : method.invoke(target, arguments);
             }));

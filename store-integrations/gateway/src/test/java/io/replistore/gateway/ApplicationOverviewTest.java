@@ -10,7 +10,6 @@ import io.replistore.api.admin.Page;
 import io.replistore.api.admin.QueueKind;
 import io.replistore.api.admin.QueueStatus;
 import io.replistore.gateway.console.ApplicationOverview;
-import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,8 +47,8 @@ class ApplicationOverviewTest {
                 getClass().getClassLoader(),
                 new Class<?>[] {Admin.class},
                 (proxy, method, arguments) ->
-                    method.isDefault()
-                        ? InvocationHandler.invokeDefault(proxy, method, arguments)
+                    method.getName().equals("problems")
+                        ? ListedProblems.of((Admin) proxy)
                         : new Page<>(
                             lists.getOrDefault(method.getName(), List.of()), Optional.empty()));
 

@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.Monitoring;
 import io.replistore.api.cluster.Subscription;
-import io.replistore.api.cluster.TimingListener;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.LoopbackPorts;
 import io.replistore.core.NeedsSockets;
+import io.replistore.core.internal.recipes.Proxies;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.net.URI;
@@ -115,15 +115,18 @@ class ListenTest {
 
   /** Wraps the store so that its timing listeners cannot be closed. */
   private static ReplicatedStore withStuckListeners(ReplicatedStore store) {
-    Monitoring stuck =
-        new Monitoring() {
-          @Override
-          public Subscription addTimingListener(TimingListener listener) {
-            return () -> {
-              throw new IllegalStateException("stuck");
-            };
-          }
+    Subscription listener =
+        () -> {
+          throw new IllegalStateException("stuck");
         };
+    Monitoring stuck =
+        Proxies.of(
+            Monitoring.class,
+            store.monitoring(),
+            (method, args) ->
+                method.getName().equals("addTimingListener")
+                    ? listener
+                    : Proxies.call(store.monitoring(), method, args));
     return (ReplicatedStore)
         Proxy.newProxyInstance(
             ReplicatedStore.class.getClassLoader(),

@@ -118,17 +118,20 @@ class ReplistoreMetricsTest {
   @Test
   void certificateRemaining_isThatOfTheFirstToExpire() {
     Instant now = Instant.now();
-    Monitoring monitoring =
-        new Monitoring() {
-          @Override
-          public List<CertificateStatus> certificates() {
-            return List.of(
-                new CertificateStatus("peer", false, "CN=a", now, now.plus(Duration.ofDays(9))),
-                new CertificateStatus("peer", true, "CN=root", now, now.plus(Duration.ofDays(9))),
-                new CertificateStatus("peer", true, "CN=sub", now, now.minus(Duration.ofDays(1))));
-          }
-        };
+    List<CertificateStatus> certificates =
+        List.of(
+            new CertificateStatus("peer", false, "CN=a", now, now.plus(Duration.ofDays(9))),
+            new CertificateStatus("peer", true, "CN=root", now, now.plus(Duration.ofDays(9))),
+            new CertificateStatus("peer", true, "CN=sub", now, now.minus(Duration.ofDays(1))));
     try (ReplicatedStore real = InMemoryStore.create()) {
+      Object monitoring =
+          Proxy.newProxyInstance(
+              getClass().getClassLoader(),
+              new Class<?>[] {Monitoring.class},
+              (proxy, method, arguments) ->
+                  method.getName().equals("certificates")
+                      ? certificates
+                      : method.invoke(real.monitoring(), arguments));
       Object store =
           Proxy.newProxyInstance(
               getClass().getClassLoader(),

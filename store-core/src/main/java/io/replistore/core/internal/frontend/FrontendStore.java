@@ -12,7 +12,7 @@ import java.util.concurrent.Executor;
 
 /**
  * A store whose keys, watches, leases, recipes and scopes come from a {@link Frontend}. A subclass
- * adds the cluster, status, metrics and maintenance, and closes the frontend.
+ * adds the cluster, status, metrics, monitoring and maintenance, and closes the frontend.
  */
 public abstract class FrontendStore implements ReplicatedStore {
   /** The frontend that has this store as its owner. */

@@ -6,6 +6,7 @@ import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.StoreLimits;
 import io.replistore.api.cluster.Cluster;
+import io.replistore.api.cluster.Monitoring;
 import io.replistore.api.cluster.StoreMetrics;
 import io.replistore.api.cluster.StoreStatus;
 import io.replistore.api.maintenance.Maintenance;
@@ -58,6 +59,11 @@ class SecondFrontendTest {
     @Override
     public StoreMetrics metrics() {
       return engine.metrics();
+    }
+
+    @Override
+    public Monitoring monitoring() {
+      return engine.monitoring();
     }
 
     @Override

@@ -1,20 +1,15 @@
 package io.replistore.client.internal;
 
-import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.StoreLimits;
 import io.replistore.api.cluster.Alarm;
-import io.replistore.api.cluster.CertificateStatus;
 import io.replistore.api.cluster.Cluster;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.Monitoring;
 import io.replistore.api.cluster.Role;
 import io.replistore.api.cluster.StoreMetrics;
 import io.replistore.api.cluster.StoreStatus;
-import io.replistore.api.cluster.Subscription;
-import io.replistore.api.cluster.TimingListener;
-import io.replistore.api.config.ConfigRejection;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.client.internal.route.Calls;
 import io.replistore.client.internal.route.Login;
@@ -204,27 +199,7 @@ public final class Client {
   }
 
   Monitoring monitoring() {
-    return new Monitoring() {
-      @Override
-      public Subscription addTimingListener(TimingListener listener) {
-        return timings.add(listener);
-      }
-
-      @Override
-      public List<CertificateStatus> certificates() {
-        return certificates.certificates();
-      }
-
-      @Override
-      public Subscription monitorCertificates(String use, Supplier<SSLContext> contexts) {
-        return certificates.monitor(use, contexts);
-      }
-
-      @Override
-      public Map<Bytes, ConfigRejection> rejectedConfigurations() {
-        return recipes.rejectedConfigurations();
-      }
-    };
+    return new ClientMonitoring(timings, certificates, recipes);
   }
 
   void close() {

@@ -13,6 +13,7 @@ import io.replistore.api.cluster.MemberHealth;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.Membership;
 import io.replistore.api.cluster.MembershipListener;
+import io.replistore.api.cluster.RollbackWindow;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.UnavailableException;
@@ -122,6 +123,11 @@ final class RemoteCluster implements Cluster {
   @Override
   public void transferLeadership(MemberId target) {
     throw RESTRICTION.rejection("transferLeadership");
+  }
+
+  @Override
+  public Optional<RollbackWindow> rollbackWindow() {
+    return Optional.empty();
   }
 
   @Override

@@ -13,9 +13,11 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.Membership;
 import io.replistore.api.cluster.MembershipListener;
 import io.replistore.api.cluster.Role;
+import io.replistore.api.cluster.RollbackWindow;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.InvalidConfigException;
+import io.replistore.api.error.QuorumAtRiskException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.internal.common.health.Fact;
@@ -158,6 +160,16 @@ final class SingleMemberCluster implements ClusterState {
   }
 
   @Override
+  public Optional<RollbackWindow> rollbackWindow() {
+    return Optional.empty();
+  }
+
+  @Override
+  public void finalizeUpgrade() {
+    // A store in memory always has the format of this release.
+  }
+
+  @Override
   public void awaitReady(Duration timeout) {
     Objects.requireNonNull(timeout, "timeout");
     state.serving().check();
@@ -290,6 +302,16 @@ final class SingleMemberCluster implements ClusterState {
     @Override
     public List<Member> remove(MemberId id) {
       throw rejection(id);
+    }
+
+    @Override
+    public List<Member> forget(MemberId id) {
+      throw rejection(id);
+    }
+
+    @Override
+    public void leave(Duration timeout) {
+      throw new QuorumAtRiskException(1, Set.of(), Set.of());
     }
 
     @Override

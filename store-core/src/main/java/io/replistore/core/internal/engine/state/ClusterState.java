@@ -11,9 +11,6 @@ import java.util.Optional;
  * The cluster as this member knows it, with additional information for the engine. Never blocks.
  */
 public interface ClusterState extends Cluster {
-  @Override
-  String name();
-
   Role role();
 
   Term term();

@@ -44,14 +44,10 @@ public final class AdminAccess {
   Caller caller(SecurityContext security, Optional<String> namespace) {
     ReplicatedStore scope = namespace.map(Bytes::utf8).map(store::namespace).orElse(store);
     String user = Optional.ofNullable(security.getPrincipal()).map(Principal::getName).orElse("");
-    try {
-      return new Caller(
-          scope.kv(),
-          scope.coordination().admin(o -> o.user(user)),
-          new ValueMask(sanitizer, showValues.isShown(security, roles), namespace.orElse("")));
-    } catch (UnsupportedOperationException e) {
-      throw new Rejection(Rejection.NOT_IMPLEMENTED, HolderKeys.NO_ADMIN);
-    }
+    return new Caller(
+        scope.kv(),
+        scope.coordination().admin(o -> o.user(user)),
+        new ValueMask(sanitizer, showValues.isShown(security, roles), namespace.orElse("")));
   }
 
   /** Only {@code admin-operations} permits an operation without {@code seen}, for compatibility. */

@@ -30,19 +30,11 @@ public record ApplicationState(ReplicatedStore store, Jobs jobs) {
     state.put("jobs", scheduled);
     try {
       state.put("rejectedConfigurations", rejected());
-      addRecipes(state);
-    } catch (StoreException | UnsupportedOperationException e) {
+      new Overview(store, state, Overview.TIME_MAX).addAll(jobs.electionNames());
+    } catch (StoreException e) {
       state.put("error", StoreException.describe(e));
     }
     return state;
-  }
-
-  private void addRecipes(Map<String, Object> state) {
-    try {
-      new Overview(store, state, Overview.TIME_MAX).addAll(jobs.electionNames());
-    } catch (UnsupportedOperationException e) {
-      new HolderKeys(store.kv(), state).addAll(jobs.electionNames());
-    }
   }
 
   private Map<String, Object> rejected() {

@@ -7,7 +7,6 @@ final class Rejection extends RuntimeException {
   static final int NOT_FOUND = 404;
   static final int CONFLICT = 409;
   static final int UNSUPPORTED_MEDIA_TYPE = 415;
-  static final int NOT_IMPLEMENTED = 501;
 
   private static final long serialVersionUID = 1L;
 

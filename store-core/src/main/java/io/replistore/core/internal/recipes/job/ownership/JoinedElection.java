@@ -62,18 +62,11 @@ final class JoinedElection extends Joined implements CandidateListener {
     try {
       Subscription observation = election.observe(this::onLeader);
       var _ = runs.drained().thenRun(observation::close);
-      candidacy.complete(joinWithHandOver());
+      candidacy.complete(
+          election.join(self, this, o -> o.handOverTimeout(JobShutdown.STOP_TIMEOUT)));
     } catch (RuntimeException e) {
       candidacy.completeExceptionally(e);
       throw e;
-    }
-  }
-
-  private Candidacy joinWithHandOver() {
-    try {
-      return election.join(self, this, o -> o.handOverTimeout(JobShutdown.STOP_TIMEOUT));
-    } catch (UnsupportedOperationException e) {
-      return election.join(self, this); // a decorator that was written before there were options
     }
   }
 
