@@ -43,31 +43,6 @@ public record InMemoryOptions(
     Objects.requireNonNull(sessionSafetyMargin, "sessionSafetyMargin");
   }
 
-  /** Creates options without a safety margin. */
-  public InMemoryOptions(
-      Optional<Ticker> ticker,
-      StoreLimits limits,
-      AutoCompaction autoCompaction,
-      OptionalLong memoryBytes,
-      Duration sessionTtl) {
-    this(ticker, limits, autoCompaction, memoryBytes, sessionTtl, Duration.ZERO);
-  }
-
-  /** Creates options with the default session TTL. */
-  public InMemoryOptions(
-      Optional<Ticker> ticker,
-      StoreLimits limits,
-      AutoCompaction autoCompaction,
-      OptionalLong memoryBytes) {
-    this(ticker, limits, autoCompaction, memoryBytes, SessionOptions.DEFAULT.ttl());
-  }
-
-  /** Creates options with the default memory budget. */
-  public InMemoryOptions(
-      Optional<Ticker> ticker, StoreLimits limits, AutoCompaction autoCompaction) {
-    this(ticker, limits, autoCompaction, OptionalLong.empty());
-  }
-
   /**
    * The system clock, {@link AutoCompaction#nearQuota()}, and the default limits, except that
    * leases can be as short as 1 ms.
@@ -76,7 +51,10 @@ public record InMemoryOptions(
       new InMemoryOptions(
           Optional.empty(),
           StoreLimits.builder().leaseTtlMin(Duration.ofMillis(1)).build(),
-          AutoCompaction.nearQuota());
+          AutoCompaction.nearQuota(),
+          OptionalLong.empty(),
+          SessionOptions.DEFAULT.ttl(),
+          Duration.ZERO);
 
   /**
    * Sets the clock, usually to a {@link io.replistore.core.time.ManualTicker}. The store then has

@@ -67,7 +67,13 @@ class RaftStoreMisuseTest {
       for (PutOptions.LeaseMode mode : PutOptions.LeaseMode.values()) {
         LeaseId wrong = mode == PutOptions.LeaseMode.ATTACH ? LeaseId.NONE : LeaseId.of(7);
         assertThatThrownBy(() ->
-                store.kv().put("k", "v", o -> new PutOptions(mode, wrong, false, Optional.empty())))
+                store
+                    .kv()
+                    .put(
+                        "k",
+                        "v",
+                        o ->
+                            new PutOptions(mode, wrong, false, Optional.empty(), Optional.empty())))
             .isInstanceOf(InvalidArgumentException.class);
       }
       store.kv().put("k", "v");

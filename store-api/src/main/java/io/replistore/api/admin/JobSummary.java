@@ -40,19 +40,6 @@ public record JobSummary(
     failures = List.copyOf(failures);
   }
 
-  /** Creates a summary without series of failures. */
-  public JobSummary(
-      String id,
-      String name,
-      String scope,
-      boolean isPartitioned,
-      Optional<Run> lastRun,
-      Optional<Run> lastFailure,
-      Optional<Instant> lastSuccess,
-      Optional<Instant> nextRun) {
-    this(id, name, scope, isPartitioned, lastRun, lastFailure, lastSuccess, nextRun, List.of());
-  }
-
   /**
    * A series of equally spaced runs that did not succeed, for at least one partition. Pass its
    * first and last due time to {@link Admin#rerun(String, Instant, Instant)} or {@link

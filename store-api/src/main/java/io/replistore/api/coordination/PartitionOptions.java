@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record PartitionOptions(Duration handOverTimeout, @Nullable String identity) {
   /** A hand-over timeout of 30 seconds, and no identity. */
-  public static final PartitionOptions DEFAULT = new PartitionOptions(Duration.ofSeconds(30));
+  public static final PartitionOptions DEFAULT = new PartitionOptions(Duration.ofSeconds(30), null);
 
   /**
    * Checks the options.
@@ -31,11 +31,6 @@ public record PartitionOptions(Duration handOverTimeout, @Nullable String identi
     if (identity != null && identity.isEmpty()) {
       throw new InvalidArgumentException("identity", "\"\"", "must not be empty");
     }
-  }
-
-  /** Creates options without an identity. */
-  public PartitionOptions(Duration handOverTimeout) {
-    this(handOverTimeout, null);
   }
 
   /** Sets the hand-over timeout. */

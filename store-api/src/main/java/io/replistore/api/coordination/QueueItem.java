@@ -12,10 +12,6 @@ import java.util.Optional;
  * @param deadLetter as {@link Claim#deadLetter}. Since 0.5.0
  */
 public record QueueItem(Bytes value, Revision added, Optional<DeadLetter> deadLetter) {
-  /** Creates an item that is not a dead letter. */
-  public QueueItem(Bytes value, Revision added) {
-    this(value, added, Optional.empty());
-  }
 
   /** The value decoded as UTF-8. */
   public String utf8() {

@@ -25,7 +25,7 @@ public record QueueOptions(long sizeMax, long deliveriesMax) {
   public static final long UNLIMITED = Long.MAX_VALUE;
 
   /** No limits. */
-  public static final QueueOptions DEFAULT = new QueueOptions(UNLIMITED);
+  public static final QueueOptions DEFAULT = new QueueOptions(UNLIMITED, UNLIMITED);
 
   /**
    * Validates the options.
@@ -40,11 +40,6 @@ public record QueueOptions(long sizeMax, long deliveriesMax) {
       throw new InvalidArgumentException(
           "deliveriesMax", Long.toString(deliveriesMax), "must be at least 1");
     }
-  }
-
-  /** Options without a limit of deliveries. */
-  public QueueOptions(long sizeMax) {
-    this(sizeMax, UNLIMITED);
   }
 
   /**

@@ -21,17 +21,13 @@ public record SessionOptions(Duration ttl, Duration safetyMargin) {
    * A TTL of 15 seconds and no safety margin. A store's options {@code sessionTtl} and {@code
    * sessionSafetyMargin} replace them.
    */
-  public static final SessionOptions DEFAULT = new SessionOptions(Duration.ofSeconds(15));
+  public static final SessionOptions DEFAULT =
+      new SessionOptions(Duration.ofSeconds(15), Duration.ZERO);
 
   /** Checks that no component is null. */
   public SessionOptions {
     Objects.requireNonNull(ttl, "ttl");
     Objects.requireNonNull(safetyMargin, "safetyMargin");
-  }
-
-  /** Creates options without a safety margin. */
-  public SessionOptions(Duration ttl) {
-    this(ttl, Duration.ZERO);
   }
 
   /** Sets the TTL: how long the lease lives without a renewal. */

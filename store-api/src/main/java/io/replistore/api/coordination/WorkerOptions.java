@@ -35,7 +35,8 @@ public record WorkerOptions(
           Duration.ofSeconds(1),
           Duration.ofMinutes(5),
           Duration.ofMinutes(30),
-          Duration.ofSeconds(20));
+          Duration.ofSeconds(20),
+          Optional.empty());
 
   /**
    * Validates the options.
@@ -52,16 +53,6 @@ public record WorkerOptions(
     check("itemTimeout", itemTimeout, Duration.ofMillis(1));
     check("drainTimeout", drainTimeout, Duration.ZERO);
     Objects.requireNonNull(outage, "outage");
-  }
-
-  /** Options that do not say which exceptions mean an outage. */
-  public WorkerOptions(
-      int concurrency,
-      Duration backoffMin,
-      Duration backoffMax,
-      Duration itemTimeout,
-      Duration drainTimeout) {
-    this(concurrency, backoffMin, backoffMax, itemTimeout, drainTimeout, Optional.empty());
   }
 
   private static void check(String name, Duration value, Duration min) {

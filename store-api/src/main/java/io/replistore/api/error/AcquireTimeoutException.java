@@ -16,16 +16,8 @@ public final class AcquireTimeoutException extends UnavailableException {
   private static final long serialVersionUID = 1L;
 
   private final Duration timeout;
-  private final @Nullable String name;
+  private final String name;
   private final transient @Nullable LeaseId holder;
-
-  /** Reports an acquisition that did not succeed within {@code timeout}. */
-  public AcquireTimeoutException(Duration timeout) {
-    super("not acquired within " + MessageText.duration(timeout));
-    this.timeout = timeout;
-    this.name = null;
-    this.holder = null;
-  }
 
   /**
    * Reports an acquisition that did not succeed within {@code timeout}, naming the holder.
@@ -93,11 +85,9 @@ public final class AcquireTimeoutException extends UnavailableException {
     return timeout;
   }
 
-  /**
-   * Returns what was requested, such as {@code lock jobs/nightly}; empty if it was not specified.
-   */
+  /** Returns what was requested, such as {@code lock jobs/nightly}; never empty. */
   public Optional<String> name() {
-    return Optional.ofNullable(name);
+    return Optional.of(name);
   }
 
   /**

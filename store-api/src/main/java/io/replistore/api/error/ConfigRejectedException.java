@@ -10,11 +10,6 @@ import java.util.function.UnaryOperator;
 public final class ConfigRejectedException extends RequestException {
   private static final long serialVersionUID = 1L;
 
-  /** Reports that the reader rejected the configuration by throwing {@code cause}. */
-  public ConfigRejectedException(Throwable cause) {
-    this("the configuration", cause);
-  }
-
   /**
    * Reports that the reader rejected {@code subject} by throwing {@code cause}.
    *

@@ -10,11 +10,6 @@ public final class ContendedException extends UnavailableException {
 
   private final int attempts;
 
-  /** Reports that all {@code attempts} conflicted. */
-  public ContendedException(int attempts) {
-    this("the key", attempts);
-  }
-
   /**
    * Reports that all {@code attempts} to write {@code subject} conflicted.
    *

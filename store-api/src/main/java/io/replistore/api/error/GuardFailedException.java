@@ -4,11 +4,6 @@ package io.replistore.api.error;
 public final class GuardFailedException extends RequestException {
   private static final long serialVersionUID = 1L;
 
-  /** Reports a failed condition. */
-  public GuardFailedException() {
-    super("a condition of the write does not hold; nothing was changed");
-  }
-
   /**
    * Reports a failed condition of a write to {@code subject}.
    *

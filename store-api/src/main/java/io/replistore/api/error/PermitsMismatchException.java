@@ -10,13 +10,6 @@ public final class PermitsMismatchException extends RequestException {
   private final String stored;
 
   /**
-   * Reports that the caller specified {@code requested} permits, but the store has {@code stored}.
-   */
-  public PermitsMismatchException(String requested, String stored) {
-    this("the semaphore", requested, stored);
-  }
-
-  /**
    * Reports that {@code subject} has another number of permits than the caller specified.
    *
    * @param subject a description for the message, such as {@code semaphore "exports"}

@@ -9,11 +9,6 @@ public final class QueueFullException extends UnavailableException {
 
   private final long sizeMax;
 
-  /** Reports that the queue has at least {@code sizeMax} items. */
-  public QueueFullException(long sizeMax) {
-    this("the queue", sizeMax);
-  }
-
   /**
    * Reports that {@code subject} has at least {@code sizeMax} items.
    *

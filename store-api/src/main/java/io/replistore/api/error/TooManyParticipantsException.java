@@ -9,11 +9,6 @@ public final class TooManyParticipantsException extends RequestException {
 
   private final int participants;
 
-  /** Reports that the barrier already has all its {@code participants}. */
-  public TooManyParticipantsException(int participants) {
-    this("the barrier", participants);
-  }
-
   /**
    * Reports that {@code subject} already has all its {@code participants}.
    *

@@ -42,7 +42,7 @@ public record PutOptions(
 
   /** By default, a put detaches the key from any lease, and does not return the previous entry. */
   public static final PutOptions DEFAULT =
-      new PutOptions(LeaseMode.DETACH, LeaseId.NONE, false, Optional.empty());
+      new PutOptions(LeaseMode.DETACH, LeaseId.NONE, false, Optional.empty(), Optional.empty());
 
   /**
    * Validates the options.
@@ -67,12 +67,6 @@ public record PutOptions(
     Timeouts.check(timeout);
   }
 
-  /** Creates options without a TTL. */
-  public PutOptions(
-      LeaseMode leaseMode, LeaseId lease, boolean previous, Optional<Duration> timeout) {
-    this(leaseMode, lease, previous, timeout, Optional.empty());
-  }
-
   /**
    * Deletes the key once {@code ttl} has elapsed. The put grants a lease for this key alone, in the
    * same write. That lease ends when the key is deleted or overwritten, unless the later put uses
@@ -93,12 +87,12 @@ public record PutOptions(
   /** Attaches the key to {@code lease}; {@link LeaseId#NONE} detaches it. */
   public PutOptions lease(LeaseId lease) {
     LeaseMode mode = lease.isNone() ? LeaseMode.DETACH : LeaseMode.ATTACH;
-    return new PutOptions(mode, lease, previous, timeout);
+    return new PutOptions(mode, lease, previous, timeout, Optional.empty());
   }
 
   /** Keeps the key attached to its current lease, if it has one. The key must exist. */
   public PutOptions keepLease() {
-    return new PutOptions(LeaseMode.KEEP, LeaseId.NONE, previous, timeout);
+    return new PutOptions(LeaseMode.KEEP, LeaseId.NONE, previous, timeout, Optional.empty());
   }
 
   /** Makes the put return the entry as it was before the put. */

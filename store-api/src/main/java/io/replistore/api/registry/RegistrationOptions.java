@@ -23,16 +23,11 @@ public record RegistrationOptions(Duration ttl, boolean replaces, boolean retrie
    * use, or the store does not respond.
    */
   public static final RegistrationOptions DEFAULT =
-      new RegistrationOptions(SessionOptions.DEFAULT.ttl(), false);
+      new RegistrationOptions(SessionOptions.DEFAULT.ttl(), false, false);
 
   /** Checks that {@code ttl} is not null. */
   public RegistrationOptions {
     Objects.requireNonNull(ttl, "ttl");
-  }
-
-  /** Creates options without retries. */
-  public RegistrationOptions(Duration ttl, boolean replaces) {
-    this(ttl, replaces, false);
   }
 
   /** Sets how long the instance stays registered after its process has died or been partitioned. */

@@ -53,12 +53,15 @@ class OptionsTest {
   void put_leaseWithoutAttaching_isRejected() {
     LeaseId lease = LeaseId.of(7);
 
-    assertThatThrownBy(() -> new PutOptions(LeaseMode.DETACH, lease, false, Optional.empty()))
-        .isInstanceOf(InvalidArgumentException.class);
-    assertThatThrownBy(() -> new PutOptions(LeaseMode.KEEP, lease, false, Optional.empty()))
+    assertThatThrownBy(() ->
+            new PutOptions(LeaseMode.DETACH, lease, false, Optional.empty(), Optional.empty()))
         .isInstanceOf(InvalidArgumentException.class);
     assertThatThrownBy(
-            () -> new PutOptions(LeaseMode.ATTACH, LeaseId.NONE, false, Optional.empty()))
+            () -> new PutOptions(LeaseMode.KEEP, lease, false, Optional.empty(), Optional.empty()))
+        .isInstanceOf(InvalidArgumentException.class);
+    assertThatThrownBy(() ->
+            new PutOptions(
+                LeaseMode.ATTACH, LeaseId.NONE, false, Optional.empty(), Optional.empty()))
         .isInstanceOf(InvalidArgumentException.class);
   }
 

@@ -66,7 +66,15 @@ public record GatewayLimits(
    * they are changed, the gateway derives them from the store's {@code memoryBytes}.
    */
   public static final GatewayLimits DEFAULT =
-      new GatewayLimits(2 << 20, DERIVED, 20_000, DERIVED, Duration.ofSeconds(7));
+      new GatewayLimits(
+          2 << 20,
+          DERIVED,
+          20_000,
+          DERIVED,
+          Duration.ofSeconds(7),
+          Integer.MAX_VALUE,
+          DERIVED,
+          DERIVED);
 
   /**
    * Validates the limits.
@@ -82,41 +90,6 @@ public record GatewayLimits(
     require("connectionCallsMax", connectionCallsMax);
     require("watchBytesMax", watchBytesMax);
     require("pendingBytesMax", pendingBytesMax);
-  }
-
-  /** Creates limits with the default budgets for watches and pending requests. */
-  public GatewayLimits(
-      int requestBytesMax,
-      int connectionsMax,
-      int callsMax,
-      long responseBytesMax,
-      Duration requestTimeout,
-      int connectionCallsMax) {
-    this(
-        requestBytesMax,
-        connectionsMax,
-        callsMax,
-        responseBytesMax,
-        requestTimeout,
-        connectionCallsMax,
-        DERIVED,
-        DERIVED);
-  }
-
-  /** Creates limits with no per-connection call limit. */
-  public GatewayLimits(
-      int requestBytesMax,
-      int connectionsMax,
-      int callsMax,
-      long responseBytesMax,
-      Duration requestTimeout) {
-    this(
-        requestBytesMax,
-        connectionsMax,
-        callsMax,
-        responseBytesMax,
-        requestTimeout,
-        Integer.MAX_VALUE);
   }
 
   private static void require(String name, long value) {

@@ -40,7 +40,8 @@ class ApplicationOverviewTest {
                         Optional.empty(),
                         Optional.of(run),
                         Optional.of(now),
-                        Optional.empty())));
+                        Optional.empty(),
+                        List.of())));
     Admin admin =
         (Admin)
             Proxy.newProxyInstance(

@@ -91,7 +91,8 @@ class StoredJobMetersTest {
             Optional.empty(),
             Optional.of(run),
             Optional.of(now.minus(successAge)),
-            Optional.empty()));
+            Optional.empty(),
+            List.of()));
 
     assertThat(overdue("other")).isZero();
     assertThat(unrepaired("missed")).isEqualTo(missed);
@@ -123,7 +124,8 @@ class StoredJobMetersTest {
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
-            next));
+            next,
+            List.of()));
   }
 
   private double overdue(String job) {

@@ -153,9 +153,17 @@ class OptionsBindingTest extends StoredPropertiesFixture {
           .isEqualTo(
               new Mail(
                   WorkerOptions.DEFAULT.concurrency(8).itemTimeout(Duration.ofHours(2)),
-                  List.of(new QueueOptions(5), QueueOptions.DEFAULT.deliveriesMax(3))));
+                  List.of(QueueOptions.DEFAULT.sizeMax(5), QueueOptions.DEFAULT.deliveriesMax(3))));
       assertThat(context.getBean(Post.class).getWorker())
           .isEqualTo(WorkerOptions.DEFAULT.concurrency(2).drainTimeout(TIMEOUT));
+    }
+  }
+
+  @Test
+  void singleProperty_keepsTheDefaultsOfTheOtherComponents() {
+    try (var context = start("--mail.worker.concurrency=4")) {
+      assertThat(context.getBean(Mail.class).worker())
+          .isEqualTo(WorkerOptions.DEFAULT.concurrency(4));
     }
   }
 

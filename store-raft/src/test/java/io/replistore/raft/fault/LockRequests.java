@@ -24,6 +24,7 @@ import io.replistore.api.kv.TxnResult;
 import io.replistore.api.lease.LeaseId;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -112,7 +113,7 @@ final class LockRequests {
       return acquired(key, office);
     } catch (TimeoutException e) {
       candidate.candidacy.join().close();
-      throw new AcquireTimeoutException(timeout);
+      throw new AcquireTimeoutException(timeout, "the lock", Optional.empty());
     } catch (InterruptedException | ExecutionException e) {
       throw new IllegalStateException(e);
     }

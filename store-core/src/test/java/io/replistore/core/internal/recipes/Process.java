@@ -35,7 +35,7 @@ public final class Process implements AutoCloseable {
 
   /** An internal session in a namespace. */
   public BoundSession session(ReplicatedStore part, Duration ttl) {
-    return context.open(RecipeStores.of(part), new SessionOptions(ttl));
+    return context.open(RecipeStores.of(part), SessionOptions.DEFAULT.ttl(ttl));
   }
 
   @Override

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.replistore.api.admin.JobSummary;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,7 +33,8 @@ class JobConditionTest {
             Optional.of(last),
             Optional.empty(),
             Optional.empty(),
-            Optional.of(next));
+            Optional.of(next),
+            List.of());
 
     assertThat(JobCondition.of(job, next.plus(late))).isEqualTo(expected);
   }

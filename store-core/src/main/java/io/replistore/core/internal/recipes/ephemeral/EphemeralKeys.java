@@ -41,7 +41,7 @@ public record EphemeralKeys(RecipeStore store, EphemeralContext context) {
     Optional<Session> session = Optional.empty();
     try {
       // Without the store's safety margin, because the key is not a lock.
-      Session opened = context.open().apply(new SessionOptions(chosen.ttl()));
+      Session opened = context.open().apply(SessionOptions.DEFAULT.ttl(chosen.ttl()));
       session = Optional.of(opened);
       TxnResult result = put(key, value, opened, chosen.replaces());
       if (result.succeeded()) {

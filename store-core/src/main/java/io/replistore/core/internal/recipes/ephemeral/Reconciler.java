@@ -191,7 +191,10 @@ final class Reconciler implements RecipeLoop.Recipe {
 
   /** The owner gets the session outside the loop, which drops a result once it has ended. */
   private CompletableFuture<Session> openSession() {
-    return context.sessions().apply(new SessionOptions(options.ttl())).thenApply(owner::keep);
+    return context
+        .sessions()
+        .apply(SessionOptions.DEFAULT.ttl(options.ttl()))
+        .thenApply(owner::keep);
   }
 
   private void adopt(Session opened) {

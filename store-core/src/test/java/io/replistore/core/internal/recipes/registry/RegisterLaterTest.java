@@ -235,7 +235,7 @@ class RegisterLaterTest {
     failures.clear();
     clock.advance(SOON);
 
-    others.register(INSTANCE, o -> new RegistrationOptions(o.ttl(), true));
+    others.register(INSTANCE, o -> new RegistrationOptions(o.ttl(), true, false));
     assertThat(registration.state()).isEqualTo(State.REPLACED);
   }
 

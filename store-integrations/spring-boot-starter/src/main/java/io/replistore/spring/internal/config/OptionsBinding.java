@@ -23,10 +23,9 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Binds Replistore's options records inside an application's properties classes. A record that
- * gains a component keeps its old constructor, and Spring Boot silently skips a record with several
- * constructors. A component without a property keeps its existing value, or that of {@code
- * DEFAULT}.
+ * Binds Replistore's options records inside an application's properties classes. A component
+ * without a property keeps its existing value, or that of {@code DEFAULT}. Spring Boot would pass
+ * null or 0 for it, which fails the start.
  */
 final class OptionsBinding extends AbstractBindHandler {
   /** No auto-configuration, because test slices and other contexts bind properties without any. */
@@ -52,11 +51,10 @@ final class OptionsBinding extends AbstractBindHandler {
     super(parent);
   }
 
-  /** The canonical constructor, if {@code type} is one of the records that Spring Boot skips. */
+  /** The canonical constructor, if {@code type} is an options record. */
   static Optional<Constructor<?>> constructorOf(Class<?> type) {
     if (!type.isRecord()
         || !type.getName().matches("io\\.replistore\\.(api|core|gateway)\\..*")
-        || type.getConstructors().length < 2
         || defaultsOf(type) == null) {
       return Optional.empty();
     }

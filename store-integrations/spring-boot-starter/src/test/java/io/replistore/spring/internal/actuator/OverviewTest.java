@@ -61,7 +61,8 @@ class OverviewTest {
                 Optional.of(run),
                 Optional.empty(),
                 Optional.empty(),
-                Optional.of(next)),
+                Optional.of(next),
+                List.of()),
             Instant.now());
 
     assertThat(Attention.of(found)).hasSize(problems);
