@@ -4,7 +4,6 @@ import io.replistore.api.Bytes;
 import io.replistore.api.codec.Codec;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.internal.ApplicationFailures;
-import io.replistore.api.internal.ExceptionVariants;
 import io.replistore.api.internal.TypedText;
 import java.time.Duration;
 import java.util.Optional;
@@ -67,14 +66,14 @@ public interface ConfigValues {
   private static InvalidArgumentException invalid(
       String name, Bytes value, String requirement, Throwable cause) {
     ApplicationFailures.caught(cause);
-    return ExceptionVariants.withMaskedValue(name, value.toString(), requirement);
+    return InvalidArgumentException.ofSecret(name, value.toString(), requirement);
   }
 
   private <V> V parseAs(String form, String name, Function<String, V> parser, V otherwise) {
     try {
       return parse(name, parser, otherwise);
     } catch (InvalidArgumentException e) {
-      throw ExceptionVariants.withMaskedValue(name, e.actual(), "cannot be read as " + form);
+      throw InvalidArgumentException.ofSecret(name, e.actual(), "cannot be read as " + form);
     }
   }
 

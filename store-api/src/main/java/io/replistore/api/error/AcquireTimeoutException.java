@@ -44,7 +44,13 @@ public final class AcquireTimeoutException extends UnavailableException {
     this(timeout, name, holder, instance, token, /* isOwnSession= */ false);
   }
 
-  /** {@code ExceptionVariants} also calls this constructor. */
+  /** Reports a timeout where {@code holder} is the lease of the caller's own session. */
+  public static AcquireTimeoutException heldByOwnSession(
+      Duration timeout, String name, LeaseId holder, String instance, FencingToken token) {
+    return new AcquireTimeoutException(
+        timeout, name, holder, instance, token, /* isOwnSession= */ true);
+  }
+
   private AcquireTimeoutException(
       Duration timeout,
       String name,

@@ -19,7 +19,12 @@ public final class ConfigRejectedException extends RequestException {
     this(subject, cause, UnaryOperator.identity());
   }
 
-  /** Also called by {@code ExceptionVariants}. */
+  /** Reports a rejection whose reason may quote a secret, which {@code mask} removes. */
+  public static ConfigRejectedException masked(
+      String subject, Throwable cause, UnaryOperator<String> mask) {
+    return new ConfigRejectedException(subject, cause, mask);
+  }
+
   private ConfigRejectedException(String subject, Throwable cause, UnaryOperator<String> mask) {
     super(subject + " is not valid: " + mask.apply(reason(cause)), cause);
   }

@@ -27,7 +27,11 @@ public final class InvalidArgumentException extends RequestException {
         name, actual.toString(), MessageText.duration(actual), requirement);
   }
 
-  /** {@code ExceptionVariants} also calls this constructor. */
+  /** Reports a value that may be a secret. The message masks it, and {@link #actual} returns it. */
+  public static InvalidArgumentException ofSecret(String name, String actual, String requirement) {
+    return new InvalidArgumentException(name, actual, MessageText.MASK, requirement);
+  }
+
   private InvalidArgumentException(String name, String actual, String shown, String requirement) {
     super(MessageText.line(name + " " + requirement + ": " + shown, MESSAGE_CHARS_MAX));
     this.name = name;

@@ -8,8 +8,8 @@ import io.replistore.api.config.ConfigEdit;
 import io.replistore.api.config.ConfigReader;
 import io.replistore.api.config.ConfigValues;
 import io.replistore.api.config.ConfigVersion;
+import io.replistore.api.error.ConfigRejectedException;
 import io.replistore.api.error.ConflictException;
-import io.replistore.api.internal.ExceptionVariants;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.view.LiveView;
 import io.replistore.core.internal.recipes.runtime.ConflictRetry;
@@ -88,7 +88,7 @@ record ConfigUpdater<T>(
       return ConfigContent.read(values, reader);
     } catch (RuntimeException e) {
       ConfigContent content = stored.with(edit.edits);
-      throw ExceptionVariants.withMaskedReason(
+      throw ConfigRejectedException.masked(
           subject(prefix), MaskedFailure.of(e, content), text -> RejectionText.mask(text, content));
     }
   }

@@ -4,7 +4,6 @@ import io.replistore.api.KeyValue;
 import io.replistore.api.coordination.FencingToken;
 import io.replistore.api.error.AcquireTimeoutException;
 import io.replistore.api.error.UnavailableException;
-import io.replistore.api.internal.ExceptionVariants;
 import io.replistore.api.kv.RangeOptions;
 import io.replistore.api.kv.RangeResult;
 import io.replistore.core.internal.common.threads.Rethrown;
@@ -87,7 +86,7 @@ final class Acquirer {
         acquisition.predecessors() instanceof Predecessors.Permits ? "" : holder.valueUtf8();
     FencingToken token = new FencingToken(holder.createRevision().value());
     return holder.lease().equals(acquisition.session().lease())
-        ? ExceptionVariants.heldByOwnSession(
+        ? AcquireTimeoutException.heldByOwnSession(
             deadline.timeout(), what, holder.lease(), instance, token)
         : new AcquireTimeoutException(deadline.timeout(), what, holder.lease(), instance, token);
   }
