@@ -5,7 +5,6 @@ import io.replistore.api.kv.TxnOptions;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.kv.TxnResult;
 import io.replistore.api.lease.AsyncLeases;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 
@@ -44,17 +43,4 @@ public interface AsyncStore {
 
   /** Returns the calls that grant, renew and revoke leases. */
   AsyncLeases leases();
-
-  /**
-   * Returns a view whose writes, including lease grants, revocations and compactions, are committed
-   * only if {@code condition} holds at that moment. Otherwise they fail with {@link
-   * io.replistore.api.error.ConditionFailedException}. Reads and keep-alives are not affected. On
-   * such a view, this method replaces the condition.
-   *
-   * @return empty until this member knows that all members run release 0.3.0 or later
-   * @throws io.replistore.api.error.LimitExceededException if the condition is larger than 64 KiB
-   */
-  default Optional<AsyncStore> when(WriteCondition condition) {
-    return Optional.empty();
-  }
 }

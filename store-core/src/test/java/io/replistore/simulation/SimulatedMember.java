@@ -15,6 +15,7 @@ import io.replistore.api.cluster.Subscription;
 import io.replistore.core.internal.engine.state.ClusterState;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** A stub of the cluster state that a member's public API needs, but no test queries. */
@@ -96,6 +97,16 @@ record SimulatedMember(MemberId self) implements ClusterState {
 
   @Override
   public void awaitReady(Duration timeout) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public Map<String, String> attributes(MemberId member) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public void setAttribute(String name, String value) {
     throw new UnsupportedOperationException();
   }
 }

@@ -13,8 +13,6 @@ import io.replistore.api.error.UnavailableException;
 import io.replistore.api.error.UnsupportedFormatException;
 import io.replistore.raft.internal.RaftMember;
 import io.replistore.raft.internal.control.recovery.ForcedRecovery;
-import io.replistore.raft.internal.io.ClusterName;
-import java.util.Optional;
 
 /**
  * Opens stores that are replicated by Raft and persisted on disk.
@@ -69,27 +67,5 @@ public final class RaftStore {
   public static ReplicatedStore open(RaftStoreConfig config) {
     return RaftMember.openStore(
         config, () -> LoopbackName.alsoBind(config), ForcedRecovery.of(RaftMember::replay, config));
-  }
-
-  /**
-   * Looks up the name of a member's cluster, regardless of the name in {@code config}. For programs
-   * that are configured with peer addresses, but not always with the cluster name: pass the result
-   * to {@link RaftStoreConfig.Builder#clusterName}. The member must not be open.
-   *
-   * <p>If the member has been in a cluster, the name is read from its data directory. Otherwise
-   * this queries the members in {@link RaftStoreConfig.Builder#peers} or {@link
-   * RaftStoreConfig.Builder#join}, and waits for a few seconds if a machine does not respond at
-   * all.
-   *
-   * @return empty if the member has not been in a cluster yet, and no other member reports the name
-   * @throws InvalidConfigException if the data directory or the certificates cannot be used, if the
-   *     address to listen on cannot be resolved or does not belong to this machine, or if other
-   *     members report different names
-   * @throws UnsupportedFormatException if a newer release has written the data directory
-   * @throws AddressInUseException if the address of this member is in use
-   * @throws CorruptionException if the data directory is damaged
-   */
-  public static Optional<String> findClusterName(RaftStoreConfig config) {
-    return ClusterName.find(config);
   }
 }

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.ClusterHealth;
+import io.replistore.api.internal.MonitoringExtensions;
 import io.replistore.raft.internal.tls.TestCertificates;
 import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
@@ -18,7 +19,8 @@ class CertificateHealthTest {
       TestMember member = cluster.followers().get(0);
       ReplicatedStore other = cluster.followers().get(1).store();
       TlsConfig expired = TestCertificates.config("expired", "issuer-of-expired");
-      member.store().monitoring().monitorCertificates("gateway", expired::sslContext);
+      MonitoringExtensions.of(member.store().monitoring())
+          .monitorCertificates("gateway", expired::sslContext);
 
       ClusterHealth health = await().until(other.cluster()::health, h -> hasAlarm(h, member));
       assertThat(health.isHealthy()).isFalse();

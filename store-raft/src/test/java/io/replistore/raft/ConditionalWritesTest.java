@@ -8,9 +8,10 @@ import io.replistore.api.AsyncStore;
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
-import io.replistore.api.WriteCondition;
 import io.replistore.api.error.ConditionFailedException;
 import io.replistore.api.error.LimitExceededException;
+import io.replistore.api.internal.MemberExtensions;
+import io.replistore.api.internal.WriteCondition;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.raft.testing.TestCluster;
@@ -22,7 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 
-/** Writes through {@link AsyncStore#when}, forwarded by a follower in a namespace. */
+/** Writes through {@link MemberExtensions#when}, forwarded by a follower in a namespace. */
 class ConditionalWritesTest {
   private static final TestCluster CLUSTER = TestCluster.open();
 
@@ -34,7 +35,9 @@ class ConditionalWritesTest {
   }
 
   private AsyncStore when(WriteCondition condition) {
-    return await().until(() -> store.async().when(condition), Optional::isPresent).orElseThrow();
+    return await()
+        .until(() -> MemberExtensions.of(store.async()).when(condition), Optional::isPresent)
+        .orElseThrow();
   }
 
   private static void assertRejected(CompletableFuture<?> write) {
@@ -81,7 +84,8 @@ class ConditionalWritesTest {
   void when_conditionIsTooLarge_throws() {
     List<KeyRange> many = Collections.nCopies(10_000, KeyRange.prefix("other/"));
 
-    assertThatThrownBy(() -> store.async().when(new WriteCondition(List.of(), List.of(), many)))
+    assertThatThrownBy(() ->
+            MemberExtensions.of(store.async()).when(new WriteCondition(List.of(), List.of(), many)))
         .isInstanceOf(LimitExceededException.class);
   }
 }

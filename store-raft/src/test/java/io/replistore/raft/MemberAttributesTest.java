@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.replistore.api.cluster.Cluster;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.InvalidArgumentException;
+import io.replistore.api.internal.ClusterExtensions;
 import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
 import java.util.Map;
@@ -19,15 +20,17 @@ class MemberAttributesTest {
     try (TestCluster cluster = TestCluster.open()) {
       TestMember first = cluster.members().get(0);
       Cluster other = cluster.members().get(1).store().cluster();
-      assertThat(other.attributes(MemberId.of(first.name()))).isEmpty();
+      assertThat(ClusterExtensions.of(other).attributes(MemberId.of(first.name()))).isEmpty();
 
-      first.store().cluster().setAttribute("where", "here");
+      ClusterExtensions.of(first.store().cluster()).setAttribute("where", "here");
       await()
           .until(
-              () -> other.attributes(MemberId.of(first.name())), Map.of("where", "here")::equals);
+              () -> ClusterExtensions.of(other).attributes(MemberId.of(first.name())),
+              Map.of("where", "here")::equals);
 
       first.kill();
-      assertThat(other.attributes(MemberId.of(first.name()))).isEqualTo(Map.of("where", "here"));
+      assertThat(ClusterExtensions.of(other).attributes(MemberId.of(first.name())))
+          .isEqualTo(Map.of("where", "here"));
     }
   }
 
@@ -35,7 +38,7 @@ class MemberAttributesTest {
   void attribute_tooLong_isRejected() {
     try (TestCluster cluster = TestCluster.open(options -> options.size(1))) {
       Cluster own = cluster.members().get(0).store().cluster();
-      assertThatThrownBy(() -> own.setAttribute("a", "x".repeat(5000)))
+      assertThatThrownBy(() -> ClusterExtensions.of(own).setAttribute("a", "x".repeat(5000)))
           .isInstanceOf(InvalidArgumentException.class)
           .hasMessageContaining("4096");
     }

@@ -20,6 +20,7 @@ import io.replistore.api.error.MajorityAliveException;
 import io.replistore.api.error.NoLeaderException;
 import io.replistore.core.Backup;
 import io.replistore.core.NeedsSockets;
+import io.replistore.raft.internal.io.ClusterName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -153,7 +154,7 @@ class RaftRecoveryTest {
     for (String member : cluster.names()) {
       assertThat(RaftRecovery.restore(cluster.config(member).build(), backup).keys())
           .isEqualTo(100);
-      assertThat(RaftStore.findClusterName(cluster.config(member).build())).isPresent();
+      assertThat(ClusterName.find(cluster.config(member).build())).isPresent();
     }
     cluster.startAll();
     assertContinues(cluster.get("a"));

@@ -15,6 +15,7 @@ import io.replistore.api.kv.PutResult;
 import io.replistore.api.lease.Lease;
 import io.replistore.core.NeedsSockets;
 import io.replistore.core.internal.store.storage.DurableFiles;
+import io.replistore.raft.internal.io.ClusterName;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -85,17 +86,17 @@ class RaftStoreTcpTest {
               .clusterName("unknown")
               .self("b", "127.0.0.1:" + TcpCluster.freePorts(1).get(0))
               .dataDirectory(root.resolve("b"));
-      assertThat(RaftStore.findClusterName(other.build())).isEmpty();
+      assertThat(ClusterName.find(other.build())).isEmpty();
       String self = "b=" + other.build().selfAddress();
       other.peers(self, "a=" + cluster.address("a"));
-      assertThat(RaftStore.findClusterName(other.build())).contains(name);
+      assertThat(ClusterName.find(other.build())).contains(name);
       other.peers().join("a=" + cluster.address("a"));
-      assertThat(RaftStore.findClusterName(other.build())).contains(name);
+      assertThat(ClusterName.find(other.build())).contains(name);
 
       cluster.stop("a");
-      assertThat(RaftStore.findClusterName(other.build())).isEmpty();
+      assertThat(ClusterName.find(other.build())).isEmpty();
       RaftStoreConfig renamed = cluster.config("a").clusterName("unknown").build();
-      assertThat(RaftStore.findClusterName(renamed)).contains(name);
+      assertThat(ClusterName.find(renamed)).contains(name);
     }
   }
 
@@ -111,7 +112,7 @@ class RaftStoreTcpTest {
       others.add(RaftStore.open(member("b", ports.get(1)).clusterName("new").build()));
       queries.peers("c=127.0.0.1:" + ports.get(2), peers[0], peers[1]);
 
-      assertThatThrownBy(() -> RaftStore.findClusterName(queries.build()))
+      assertThatThrownBy(() -> ClusterName.find(queries.build()))
           .isInstanceOf(InvalidConfigException.class)
           .hasMessageContaining("old, new");
     } finally {

@@ -15,6 +15,7 @@ import io.replistore.api.error.KeyNotFoundException;
 import io.replistore.api.error.LeaseNotFoundException;
 import io.replistore.api.error.NoLeaderException;
 import io.replistore.api.error.StoreClosedException;
+import io.replistore.api.internal.AttachedKeys;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnRequest;
@@ -166,7 +167,11 @@ class RaftStoreTest {
 
     assertThat(store.leases().keepAlive(lease.id()).ttl()).isEqualTo(lease.ttl());
     assertThat(store.leases().timeToLive(lease.id()).keys()).hasSize(1);
-    assertThat(store.leases().hasKeyIn(lease.id(), List.of(KeyRange.single("live")))).isTrue();
+    assertThat(
+            AttachedKeys.of(store.async().leases())
+                .hasKeyIn(lease.id(), List.of(KeyRange.single("live")))
+                .join())
+        .isTrue();
     return lease;
   }
 

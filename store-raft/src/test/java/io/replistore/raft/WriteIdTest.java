@@ -7,12 +7,12 @@ import static org.awaitility.Awaitility.await;
 import io.replistore.api.AsyncStore;
 import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
-import io.replistore.api.WriteCondition;
 import io.replistore.api.error.ConditionFailedException;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.KeyNotFoundException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.internal.MemberExtensions;
+import io.replistore.api.internal.WriteCondition;
 import io.replistore.api.internal.WriteId;
 import io.replistore.api.kv.PutOptions;
 import io.replistore.api.kv.PutResult;
@@ -68,8 +68,7 @@ class WriteIdTest {
       for (TestMember member : cluster.members()) {
         AsyncStore view = member.store().namespace("/app/").async();
         AsyncStore fenced =
-            MemberExtensions.of(view)
-                .once(put)
+            MemberExtensions.of(MemberExtensions.of(view).once(put))
                 .when(new WriteCondition(List.of(), List.of(), List.of()))
                 .orElse(MemberExtensions.of(view).once(put));
         PutResult result =

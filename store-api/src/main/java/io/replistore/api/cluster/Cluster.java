@@ -5,8 +5,6 @@ import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.UnavailableException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -27,25 +25,6 @@ public interface Cluster {
 
   /** Returns the members, sorted by name; never blocks. */
   List<Member> members();
-
-  /**
-   * Returns the attributes that {@code member} publishes, for example its client address. This
-   * queries the member, and blocks for at most an election timeout. If it does not respond, this
-   * returns its last known attributes, or none if it was not queried before.
-   */
-  default Map<String, String> attributes(MemberId member) {
-    Objects.requireNonNull(member, "member");
-    return Map.of();
-  }
-
-  /**
-   * Publishes {@code value} under {@code name} in the {@link #attributes} of this member, until the
-   * member is closed.
-   *
-   * @throws io.replistore.api.error.InvalidArgumentException if the name and the value have more
-   *     than 4096 characters, or if there are 16 attributes already
-   */
-  default void setAttribute(String name, String value) {}
 
   /** Returns the leader, if this member knows one; never blocks. */
   Optional<MemberId> leader();

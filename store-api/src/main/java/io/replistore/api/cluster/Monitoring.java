@@ -7,8 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.Supplier;
-import javax.net.ssl.SSLContext;
 
 /**
  * Monitoring data of one member beyond {@link StoreMetrics}: latencies, and the resources held for
@@ -71,13 +69,6 @@ public interface Monitoring {
    */
   long watcherLagMax();
 
-  /**
-   * Returns the share of this member's {@code memoryBytes} that an etcd gateway may use, in bytes.
-   */
-  default long gatewayMemoryBytes() {
-    return 0;
-  }
-
   /** Returns the bytes that this member has sent to and received from its peers. */
   PeerTraffic peerTraffic();
 
@@ -95,25 +86,11 @@ public interface Monitoring {
 
   /**
    * Returns the TLS certificates that this member depends on: its own chain and its CA, for the
-   * connections between members and for everything passed to {@link #monitorCertificates}. A
-   * replaced certificate shows up within 10 seconds. Of an {@code SSLContext} that the application
-   * has built, only the chain that it presents is known.
+   * connections between members and for its gateways. A replaced certificate shows up within 10
+   * seconds. Of an {@code SSLContext} that the application has built, only the chain that it
+   * presents is known.
    */
   List<CertificateStatus> certificates();
-
-  /**
-   * Adds the certificates of {@code contexts} to {@link #certificates}, so that their expiry is
-   * logged and raises {@link Alarm#CERTIFICATE_EXPIRING} and {@link Alarm#CERTIFICATE_EXPIRED}. An
-   * etcd gateway calls this for its own.
-   *
-   * @param use becomes {@link CertificateStatus#use}
-   * @param contexts returns the current context; called before this method returns, and then every
-   *     10 seconds on a thread that may block
-   * @return a subscription to close to end the monitoring
-   */
-  default Subscription monitorCertificates(String use, Supplier<SSLContext> contexts) {
-    return () -> {};
-  }
 
   /**
    * Returns the open configuration views on this member that reject their stored values, by {@link

@@ -1,6 +1,6 @@
 package io.replistore.api.error;
 
-/** The {@link io.replistore.api.WriteCondition} of a write did not hold. Nothing was written. */
+/** The condition with which a gateway authorizes a write did not hold. Nothing was written. */
 public final class ConditionFailedException extends RequestException {
   private static final long serialVersionUID = 1L;
 

@@ -30,6 +30,20 @@ public interface MemberExtensions {
   }
 
   /**
+   * Returns a view whose writes, including lease grants, revocations and compactions, are committed
+   * only if {@code condition} holds at that moment. Otherwise they fail with {@link
+   * io.replistore.api.error.ConditionFailedException}. Reads and keep-alives are not affected. On
+   * such a view, this method replaces the condition.
+   *
+   * @return empty on a client, and until this member knows that all members run release 0.3.0 or
+   *     later
+   * @throws io.replistore.api.error.LimitExceededException if the condition is larger than 64 KiB
+   */
+  default Optional<AsyncStore> when(WriteCondition condition) {
+    return Optional.empty();
+  }
+
+  /**
    * An ID for {@link #once}, with this member's current position in the log.
    *
    * @return empty on a client, and until this member knows the cluster ID

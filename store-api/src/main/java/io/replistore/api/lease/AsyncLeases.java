@@ -2,7 +2,6 @@ package io.replistore.api.lease;
 
 import io.replistore.api.KeyRange;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -33,12 +32,4 @@ public interface AsyncLeases {
 
   /** Reads the remaining TTL and the keys of a lease; see {@link Leases#timeToLive(LeaseId)}. */
   CompletableFuture<LeaseStatus> timeToLive(LeaseId id);
-
-  /**
-   * Checks whether a lease has a key in one of the ranges; see {@link Leases#hasKeyIn(LeaseId,
-   * List)}.
-   */
-  default CompletableFuture<Boolean> hasKeyIn(LeaseId id, List<KeyRange> ranges) {
-    return timeToLive(id).thenApply(status -> status.hasKeyIn(ranges));
-  }
 }

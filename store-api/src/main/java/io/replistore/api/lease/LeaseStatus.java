@@ -2,7 +2,6 @@ package io.replistore.api.lease;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.Header;
-import io.replistore.api.KeyRange;
 import io.replistore.api.Result;
 import java.time.Duration;
 import java.util.List;
@@ -24,9 +23,5 @@ public record LeaseStatus(
   /** Stores an unmodifiable copy of {@code keys}. */
   public LeaseStatus {
     keys = List.copyOf(keys);
-  }
-
-  boolean hasKeyIn(List<KeyRange> ranges) {
-    return keys.stream().anyMatch(key -> ranges.stream().anyMatch(range -> range.contains(key)));
   }
 }

@@ -13,7 +13,6 @@ import io.replistore.api.error.ResponseTooLargeException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.UnavailableException;
 import java.time.Duration;
-import java.util.List;
 
 /**
  * Grants, renews and revokes leases. A key that is attached to a lease is deleted when the lease
@@ -110,30 +109,10 @@ public interface Leases {
   LeaseStatus timeToLive(LeaseId id);
 
   /**
-   * Returns whether a lease has a key in one of {@code ranges}. Unlike {@link #timeToLive}, this
-   * does not read all its keys, however many there are.
-   *
-   * @throws LeaseNotFoundException if there is no such lease
-   */
-  default boolean hasKeyIn(LeaseId id, List<KeyRange> ranges) {
-    return timeToLive(id).hasKeyIn(ranges);
-  }
-
-  /**
    * Returns the leases that this member knows. Does not block, and needs no quorum; recent changes
    * may be missing.
    *
    * @throws ResponseTooLargeException if the list would take more than an eighth of the heap
    */
   LeaseList list();
-
-  /**
-   * Returns a view of the same leases whose calls block for at most {@code timeout} instead of the
-   * store's request timeout. (An implementation without timeouts returns itself.)
-   *
-   * @throws InvalidDurationException if {@code timeout} is not positive, or longer than a day
-   */
-  default Leases withTimeout(Duration timeout) {
-    return this;
-  }
 }

@@ -41,7 +41,6 @@ import java.util.Objects;
  * <ul>
  *   <li>{@code revoke(id, within)}, and {@code revoke} in a namespace, are not atomic: a key that
  *       is attached during the call is deleted too.
- *   <li>{@code async().when(condition)} is empty.
  *   <li>In a full store, partitions move only to participants whose value is under 900 bytes.
  *   <li>On etcd, a write to a full store fails with {@code IndeterminateException}, because etcd
  *       may apply the write that it rejects. Entries with the same value in the sort field come in

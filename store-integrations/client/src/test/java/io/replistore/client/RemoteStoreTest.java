@@ -11,7 +11,6 @@ import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.StoreLimits;
-import io.replistore.api.WriteCondition;
 import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.Role;
@@ -22,6 +21,8 @@ import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.ResponseTooLargeException;
 import io.replistore.api.error.StoreClosedException;
+import io.replistore.api.internal.MemberExtensions;
+import io.replistore.api.internal.WriteCondition;
 import io.replistore.api.view.LiveView;
 import io.replistore.api.watch.Event;
 import io.replistore.api.watch.WatchOptions;
@@ -77,7 +78,10 @@ class RemoteStoreTest {
         .extracting(Member::id)
         .containsExactly(MemberId.of("local"));
     assertThat(client.cluster().health().isHealthy()).isTrue();
-    assertThat(client.async().when(new WriteCondition(List.of(), List.of(), List.of()))).isEmpty();
+    assertThat(
+            MemberExtensions.of(client.async())
+                .when(new WriteCondition(List.of(), List.of(), List.of())))
+        .isEmpty();
     assertThatThrownBy(() -> client.cluster().membership().remove(MemberId.of("local")))
         .isInstanceOf(NotPermittedException.class);
     assertThat(client.cluster().rollbackWindow()).isEmpty();

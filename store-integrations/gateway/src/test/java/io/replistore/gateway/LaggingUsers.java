@@ -2,8 +2,8 @@ package io.replistore.gateway;
 
 import io.replistore.api.AsyncStore;
 import io.replistore.api.ReplicatedStore;
-import io.replistore.api.WriteCondition;
 import io.replistore.api.internal.MemberExtensions;
+import io.replistore.api.internal.WriteCondition;
 import io.replistore.api.kv.AsyncKeyValueStore;
 import io.replistore.api.lease.AsyncLeases;
 import io.replistore.api.view.LiveView;
@@ -113,7 +113,7 @@ final class LaggingUsers implements AutoCloseable {
               case "leases" -> leases;
               case "kv" -> kv;
               case "when" ->
-                  store
+                  MemberExtensions.of(store)
                       .when((WriteCondition) args[0])
                       .filter(view -> !hasOlderMembers)
                       .map(this::intercepted);

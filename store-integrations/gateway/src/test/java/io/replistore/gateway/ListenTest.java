@@ -8,6 +8,7 @@ import io.replistore.api.cluster.Monitoring;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.InvalidConfigException;
+import io.replistore.api.internal.ClusterExtensions;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.LoopbackPorts;
 import io.replistore.core.NeedsSockets;
@@ -103,7 +104,7 @@ class ListenTest {
         GatewayConfig.builder().listen("127.0.0.1:" + LoopbackPorts.free()).build();
     try (ReplicatedStore store = InMemoryStore.create()) {
       for (int i = 0; i < 16; i++) {
-        store.cluster().setAttribute("of the application " + i, "");
+        ClusterExtensions.of(store.cluster()).setAttribute("of the application " + i, "");
       }
       for (int attempt = 0; attempt < 2; attempt++) {
         assertThatThrownBy(() -> EtcdGateway.open(view.apply(store), config))

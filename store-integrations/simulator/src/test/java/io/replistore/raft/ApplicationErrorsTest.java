@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.backup.BackupTarget;
+import io.replistore.api.internal.MonitoringExtensions;
 import io.replistore.core.NeedsProcesses;
 import io.replistore.simulator.Simulated;
 import java.lang.reflect.Proxy;
@@ -56,7 +57,9 @@ class ApplicationErrorsTest {
   @Test
   void certificateSupplierThrowsError_memberKeepsRunning() {
     try (ReplicatedStore store = RaftStore.open(config().build())) {
-      var _ = store.monitoring().monitorCertificates("web", this::failAfterFirstCall);
+      var _ =
+          MonitoringExtensions.of(store.monitoring())
+              .monitorCertificates("web", this::failAfterFirstCall);
       assertKeepsPolling(store);
     }
   }

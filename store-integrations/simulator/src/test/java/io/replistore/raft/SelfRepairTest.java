@@ -18,6 +18,7 @@ import io.replistore.api.coordination.Session;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.MemberRemovedException;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.api.internal.ClusterExtensions;
 import io.replistore.api.kv.KeyValueStore;
 import io.replistore.api.topic.Topic;
 import io.replistore.api.topic.TopicBatch;
@@ -65,7 +66,7 @@ class SelfRepairTest extends SelfRepairFixture {
     store.cluster().transferLeadership(MemberId.of("c"));
     KeyValueStore namespace = store.namespace("/app/").kv();
     Membership membership = store.cluster().membership();
-    store.cluster().setAttribute("url", "here");
+    ClusterExtensions.of(store.cluster()).setAttribute("url", "here");
     LiveView view = store.watch().view(KeyRange.prefix("/app/"));
     Queue<WatchSignal> signals = new ConcurrentLinkedQueue<>();
     store.watch().prefix("/app/", signals::add);
@@ -94,7 +95,8 @@ class SelfRepairTest extends SelfRepairFixture {
     assertThat(lock.isHeld()).isTrue();
     await().until(() -> signals.size() == 2);
     assertThat(signals).last().isEqualTo(new WatchSignal.Compacted(seen.next(), seen.next()));
-    assertThat(cluster.any().cluster().attributes(MemberId.of("c"))).containsEntry("url", "here");
+    assertThat(ClusterExtensions.of(cluster.any().cluster()).attributes(MemberId.of("c")))
+        .containsEntry("url", "here");
     membership.addLearner(MemberId.of("d"), "127.0.0.1:" + TcpCluster.freePorts(1).get(0));
     await().until(() -> memberLists.stream().anyMatch(members -> members.size() == 4));
     assertThat(cluster.directory("c").resolve("damaged/state")).isNotEmptyDirectory();

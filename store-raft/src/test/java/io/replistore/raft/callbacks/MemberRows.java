@@ -83,15 +83,6 @@ final class MemberRows {
               }
             }),
         row(
-            "Monitoring.monitorCertificates",
-            (store, fault) -> {
-              assertThat(
-                      Fault.thrownBy(
-                          () -> store.monitoring().monitorCertificates("use", fault::raise)))
-                  .isNull();
-              fault.awaitCall();
-            }),
-        row(
             "TlsConfig.contexts",
             (store, fault) ->
                 fault.assertReportedAs(

@@ -8,7 +8,6 @@ import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
-import io.replistore.api.WriteCondition;
 import io.replistore.api.admin.JobSummary;
 import io.replistore.api.codec.Codec;
 import io.replistore.api.config.ConfigView;
@@ -16,6 +15,8 @@ import io.replistore.api.coordination.QueueConsumer;
 import io.replistore.api.coordination.Session;
 import io.replistore.api.coordination.SharedQueue;
 import io.replistore.api.error.ConditionFailedException;
+import io.replistore.api.internal.MemberExtensions;
+import io.replistore.api.internal.WriteCondition;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.lease.Lease;
@@ -145,7 +146,10 @@ public final class ReleasedData {
   private static void writeConditionally(ReplicatedStore store) {
     WriteCondition absent =
         new WriteCondition(List.of(Compare.notExists("/once")), List.of(), List.of());
-    AsyncStore once = await().until(() -> store.async().when(absent), Optional::isPresent).get();
+    AsyncStore once =
+        await()
+            .until(() -> MemberExtensions.of(store.async()).when(absent), Optional::isPresent)
+            .get();
     once.kv().put("/once", "committed").join();
     assertThatThrownBy(once.kv().put("/once", "rejected")::join)
         .hasCauseInstanceOf(ConditionFailedException.class);

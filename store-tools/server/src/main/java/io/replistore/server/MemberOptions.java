@@ -2,9 +2,9 @@ package io.replistore.server;
 
 import io.replistore.api.StoreLimits;
 import io.replistore.api.maintenance.AutoCompaction;
-import io.replistore.raft.RaftStore;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.TlsConfig;
+import io.replistore.raft.internal.io.ClusterName;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -61,7 +61,7 @@ final class MemberOptions {
     if (!id.equals(name)) {
       log.info("--name is too long for a member ID; logs and the CLI use a short form id={}", id);
     }
-    Optional<String> found = RaftStore.findClusterName(config);
+    Optional<String> found = ClusterName.find(config);
     if (found.isEmpty() && config.neverBootstraps()) {
       throw new UsageException(
           "no member in --initial-cluster is reachable; at least one must be, because --initial-cluster-state is existing",
@@ -100,7 +100,7 @@ final class MemberOptions {
     }
     addTls(builder, own);
     // No peers are configured yet, so this only reads the data directory.
-    boolean wasMember = RaftStore.findClusterName(builder.build()).isPresent();
+    boolean wasMember = ClusterName.find(builder.build()).isPresent();
     Map<String, URI> cluster = initialCluster(own);
     TlsFlags.checkPeers(flags, listening, advertised, List.copyOf(cluster.values()), wasMember)
         .forEach(flags::warn);

@@ -8,6 +8,7 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.Role;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.StoreClosedException;
+import io.replistore.api.internal.ClusterExtensions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,14 +50,15 @@ final class RemovalWatch implements BooleanSupplier {
     try {
       // In this order, so that the list is never older than the index.
       long index = store.status().appliedIndex();
-      cluster.setAttribute(
-          ATTRIBUTE,
-          cluster.members().stream()
-              .map(member -> member.id().name())
-              .collect(Collectors.joining(",")));
-      cluster.setAttribute(INDEX, Long.toString(index));
+      ClusterExtensions.of(cluster)
+          .setAttribute(
+              ATTRIBUTE,
+              cluster.members().stream()
+                  .map(member -> member.id().name())
+                  .collect(Collectors.joining(",")));
+      ClusterExtensions.of(cluster).setAttribute(INDEX, Long.toString(index));
     } catch (InvalidArgumentException e) {
-      cluster.setAttribute(ATTRIBUTE, ""); // too many to publish
+      ClusterExtensions.of(cluster).setAttribute(ATTRIBUTE, ""); // too many to publish
     } catch (StoreClosedException e) {
       // A closed member responds to no peer.
     }
@@ -67,7 +69,7 @@ final class RemovalWatch implements BooleanSupplier {
   public boolean getAsBoolean() {
     Optional<Map<String, String>> published =
         cluster.leader().isEmpty() && isListed(cluster.members())
-            ? leader().map(cluster::attributes).filter(this::omitsSelf)
+            ? leader().map(ClusterExtensions.of(cluster)::attributes).filter(this::omitsSelf)
             : Optional.empty();
     checks = published.isPresent() ? checks + 1 : 0;
     return checks >= CHECKS || published.filter(this::isUpToDate).isPresent();

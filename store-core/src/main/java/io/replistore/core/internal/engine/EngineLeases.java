@@ -5,6 +5,8 @@ import io.replistore.api.cluster.TimingListener.Operation;
 import io.replistore.api.error.LeaseNotFoundException;
 import io.replistore.api.error.ResponseTooLargeException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.AttachedKeys;
+import io.replistore.api.internal.LeaseTimeouts;
 import io.replistore.api.kv.GetOptions;
 import io.replistore.api.kv.ReadConsistency;
 import io.replistore.api.lease.AsyncLeases;
@@ -32,7 +34,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The lease calls, blocking on the caller's thread. */
-final class EngineLeases implements Leases {
+final class EngineLeases implements Leases, LeaseTimeouts {
   /** How long a confirmed renewal waits for this member to apply the preceding writes. */
   private static final Duration RENEWAL_TIMEOUT = Duration.ofMillis(200);
 
@@ -143,19 +145,11 @@ final class EngineLeases implements Leases {
     return BlockingCalls.forRead(status(id), timeout);
   }
 
-  /** Every member has the keys of all leases, so this needs no request to the leader. */
-  @Override
-  public boolean hasKeyIn(LeaseId id, List<KeyRange> ranges) {
-    Objects.requireNonNull(id, "id");
-    Objects.requireNonNull(ranges, "ranges");
-    BlockingCalls.forRead(whenReadable(), timeout);
-    return findKeyIn(id, ranges);
-  }
-
   private CompletableFuture<Void> whenReadable() {
     return reader.whenReady(ReadConsistency.LINEARIZABLE, timeout);
   }
 
+  /** Every member has the keys of all leases, so this needs no request to the leader. */
   private boolean findKeyIn(LeaseId id, List<KeyRange> ranges) {
     return state
         .store()
@@ -194,7 +188,7 @@ final class EngineLeases implements Leases {
     return new Async(callbacks);
   }
 
-  private final class Async implements AsyncLeases {
+  private final class Async implements AsyncLeases, AttachedKeys {
     private final Callbacks callbacks;
 
     Async(Callbacks callbacks) {

@@ -9,6 +9,7 @@ import io.replistore.api.cluster.PeerTraffic;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.api.cluster.TimingListener;
 import io.replistore.api.config.ConfigRejection;
+import io.replistore.api.internal.MonitoringExtensions;
 import io.replistore.core.internal.common.memory.MemoryBudget.Row;
 import io.replistore.core.internal.engine.backup.BackupJobs;
 import io.replistore.core.internal.engine.state.ClusterState;
@@ -28,7 +29,7 @@ record EngineMonitoring(
     BackupJobs backups,
     ClusterState cluster,
     Supplier<StoreEngine.Metrics> metrics)
-    implements Monitoring, SnapshotProgress {
+    implements Monitoring, MonitoringExtensions, SnapshotProgress {
   @Override
   public Subscription addTimingListener(TimingListener listener) {
     return state.timings().add(listener);

@@ -21,6 +21,7 @@ import io.replistore.api.error.KeyNotFoundException;
 import io.replistore.api.error.LeaseExistsException;
 import io.replistore.api.error.LeaseNotFoundException;
 import io.replistore.api.error.LimitExceededException;
+import io.replistore.api.internal.AttachedKeys;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.PutOptions;
@@ -182,7 +183,8 @@ class BadInputTest {
     assertUnknownLease(() -> store.leases().revoke(UNKNOWN));
     assertUnknownLease(() -> store.leases().keepAlive(UNKNOWN));
     assertUnknownLease(() -> store.leases().timeToLive(UNKNOWN));
-    assertUnknownLease(() -> store.leases().hasKeyIn(UNKNOWN, List.of()));
+    assertThatThrownBy(AttachedKeys.of(store.async().leases()).hasKeyIn(UNKNOWN, List.of())::join)
+        .hasCauseInstanceOf(LeaseNotFoundException.class);
   }
 
   private void commitThenPutOnUnknownLease() {

@@ -7,6 +7,7 @@ import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.StoreLimits;
+import io.replistore.api.internal.AttachedKeys;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.internal.engine.standalone.LocalStore;
 import io.replistore.core.internal.store.storage.rocksdb.RocksDbOptions;
@@ -78,9 +79,7 @@ class LeaseAttachmentTest {
   }
 
   private boolean hasKeyIn(LeaseId lease, KeyRange... ranges) {
-    boolean response = store.leases().hasKeyIn(lease, List.of(ranges));
-    assertThat(store.async().leases().hasKeyIn(lease, List.of(ranges)).join()).isEqualTo(response);
-    return response;
+    return AttachedKeys.of(store.async().leases()).hasKeyIn(lease, List.of(ranges)).join();
   }
 
   @Test

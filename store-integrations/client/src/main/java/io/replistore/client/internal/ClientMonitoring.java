@@ -9,6 +9,7 @@ import io.replistore.api.cluster.PeerTraffic;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.api.cluster.TimingListener;
 import io.replistore.api.config.ConfigRejection;
+import io.replistore.api.internal.MonitoringExtensions;
 import io.replistore.core.internal.common.health.CertificateMonitor;
 import io.replistore.core.internal.frontend.LatencyRecorder;
 import io.replistore.core.internal.frontend.RecipeHealth;
@@ -21,7 +22,7 @@ import javax.net.ssl.SSLContext;
 
 /** A client holds no data and has no peers, so it reports none of a member's measurements. */
 record ClientMonitoring(LatencyRecorder timings, CertificateMonitor tls, RecipeHealth recipes)
-    implements Monitoring {
+    implements Monitoring, MonitoringExtensions {
   @Override
   public Subscription addTimingListener(TimingListener listener) {
     return timings.add(listener);

@@ -2,6 +2,7 @@ package io.replistore.client.internal;
 
 import io.replistore.api.KeyRange;
 import io.replistore.api.cluster.TimingListener.Operation;
+import io.replistore.api.internal.LeaseTimeouts;
 import io.replistore.api.kv.GetOptions;
 import io.replistore.api.lease.AsyncLeases;
 import io.replistore.api.lease.Lease;
@@ -20,7 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** The lease calls, blocking or with futures. */
-record RemoteLeases(LeaseRequests requests, Waits waits) implements Leases {
+record RemoteLeases(LeaseRequests requests, Waits waits) implements Leases, LeaseTimeouts {
   private Deadline deadline() {
     return waits.deadline(Optional.empty());
   }

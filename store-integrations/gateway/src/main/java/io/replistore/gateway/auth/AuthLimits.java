@@ -2,6 +2,7 @@ package io.replistore.gateway.auth;
 
 import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.internal.MonitoringExtensions;
 import io.replistore.api.kv.Op;
 import io.replistore.api.view.ViewOptions;
 import io.replistore.api.view.ViewSnapshot;
@@ -22,7 +23,7 @@ record AuthLimits(long cacheEntriesMax, long heapBytesMax) {
   private static final int ENTRY_BYTES = 250;
 
   static AuthLimits of(ReplicatedStore store) {
-    long share = store.monitoring().gatewayMemoryBytes();
+    long share = MonitoringExtensions.of(store.monitoring()).gatewayMemoryBytes();
     // A view may take 8/3 of the gateway's share.
     return new AuthLimits(
         Math.max(CACHE_ENTRIES_MIN, share / 1024), share > 0 ? share / 3 * 8 : Long.MAX_VALUE);

@@ -5,6 +5,7 @@ import io.replistore.api.backup.BackupStatus;
 import io.replistore.api.cluster.Cluster;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.NotPermittedException;
+import io.replistore.api.internal.ClusterExtensions;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +20,8 @@ final class LastBackup {
     List<BackupStatus> backups = store.monitoring().scheduledBackups();
     if (!backups.isEmpty() && backups.get(0).isInCharge() && backups.get(0).newest().isPresent()) {
       try {
-        store.cluster().setAttribute(ATTRIBUTE, backups.get(0).newest().get().toString());
+        ClusterExtensions.of(store.cluster())
+            .setAttribute(ATTRIBUTE, backups.get(0).newest().get().toString());
       } catch (NotPermittedException | InvalidArgumentException e) {
         // The gateway serves a view and may not set member attributes, or the application has used
         // all attributes. Sampling must continue regardless.
@@ -32,7 +34,7 @@ final class LastBackup {
     return cluster
         .leader()
         .filter(leader -> !leader.equals(cluster.self()))
-        .map(leader -> cluster.attributes(leader).get(ATTRIBUTE))
+        .map(leader -> ClusterExtensions.of(cluster).attributes(leader).get(ATTRIBUTE))
         .orElse(null);
   }
 }

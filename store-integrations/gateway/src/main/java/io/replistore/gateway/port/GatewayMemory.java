@@ -3,6 +3,7 @@ package io.replistore.gateway.port;
 import static io.replistore.gateway.GatewayLimits.DEFAULT;
 
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.internal.MonitoringExtensions;
 import io.replistore.gateway.GatewayLimits;
 
 /**
@@ -14,14 +15,14 @@ import io.replistore.gateway.GatewayLimits;
  * @param revisionBytesMax the events of one revision, of which only one is built at a time
  */
 record GatewayMemory(GatewayLimits limits, long revisionBytesMax) {
-  /** For a store that reports no share, such as an application's own implementation. */
+  /** For a store that reports no share, such as a client or a wrapper. */
   private static final long FALLBACK_BYTES = 96L << 20;
 
   private static final int CONNECTIONS_MAX = 10_000;
   private static final int BYTES_PER_CONNECTION = 12 << 10;
 
   static GatewayMemory of(ReplicatedStore store, GatewayLimits given) {
-    long reported = store.monitoring().gatewayMemoryBytes();
+    long reported = MonitoringExtensions.of(store.monitoring()).gatewayMemoryBytes();
     long share = reported > 0 ? reported : FALLBACK_BYTES;
     GatewayLimits limits = given;
     long revisionBytesMax = given.responseBytesMax() / 2;

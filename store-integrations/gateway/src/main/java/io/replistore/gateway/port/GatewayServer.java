@@ -2,6 +2,7 @@ package io.replistore.gateway.port;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.error.AddressInUseException;
+import io.replistore.api.internal.MonitoringExtensions;
 import io.replistore.gateway.GatewayConfig;
 import io.replistore.gateway.GatewayLimits;
 import io.replistore.gateway.auth.Authenticator;
@@ -87,8 +88,10 @@ public final class GatewayServer implements AutoCloseable {
     EtcdIds identity = context.identity();
     config
         .tls()
-        .ifPresent(
-            tls -> core.own(store.monitoring().monitorCertificates("gateway", tls.contexts())));
+        .ifPresent(tls ->
+            core.own(
+                MonitoringExtensions.of(store.monitoring())
+                    .monitorCertificates("gateway", tls.contexts())));
     ConnectionCount connections = new ConnectionCount(limits.connectionsMax());
     core.threads.afterError(connections::closeAll);
     ClientTraffic traffic = new ClientTraffic();

@@ -1,6 +1,7 @@
 package io.replistore.gateway.service;
 
 import io.replistore.api.KeyRange;
+import io.replistore.api.internal.AttachedKeys;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.gateway.auth.Access;
 import io.replistore.gateway.auth.Authenticator;
@@ -166,7 +167,7 @@ public final class Authorizer {
       long lease, Caller caller, List<KeyRange> forbidden) {
     // The request itself reports a missing lease.
     return ErrorMapping.unlessLeaseUnknown(
-            caller.async().leases().hasKeyIn(LeaseId.of(lease), forbidden),
+            AttachedKeys.of(caller.async().leases()).hasKeyIn(LeaseId.of(lease), forbidden),
             () -> CompletableFuture.completedFuture(false))
         .thenApply(isForbidden -> {
           if (isForbidden) {

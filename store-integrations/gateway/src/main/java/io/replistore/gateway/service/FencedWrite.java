@@ -85,7 +85,9 @@ public final class FencedWrite<T> {
 
   private Optional<AsyncStore> fenced() {
     try {
-      return permit.seesUsers() ? store.when(permit.condition()) : Optional.empty();
+      return permit.seesUsers()
+          ? MemberExtensions.of(store).when(permit.condition())
+          : Optional.empty();
     } catch (LimitExceededException e) {
       // The client has so many permissions that they do not fit into a condition.
       return Optional.empty();

@@ -2,8 +2,8 @@ package io.replistore.gateway.service;
 
 import io.replistore.api.Result;
 import io.replistore.api.Revision;
-import io.replistore.api.WriteCondition;
 import io.replistore.api.cluster.Subscription;
+import io.replistore.api.internal.WriteCondition;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.gateway.auth.Access;
 import io.replistore.gateway.auth.Authenticator;

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.backup.ScheduledBackups;
+import io.replistore.api.internal.ClusterExtensions;
 import io.replistore.core.BackupFolder;
 import io.replistore.core.InMemoryStore;
 import io.replistore.raft.testing.TestCluster;
@@ -53,14 +54,16 @@ class LastBackupTest {
     try (ReplicatedStore store = InMemoryStore.create()) {
       awaitBackup(store);
       LastBackup.publish(store.readOnly());
-      assertThat(store.cluster().attributes(store.cluster().self())).isEmpty();
+      assertThat(ClusterExtensions.of(store.cluster()).attributes(store.cluster().self()))
+          .isEmpty();
     }
   }
 
   @Test
   void publish_allAttributesTaken_metricsResume() {
     try (ReplicatedStore store = InMemoryStore.create()) {
-      IntStream.range(0, 16).forEach(i -> store.cluster().setAttribute("a" + i, ""));
+      IntStream.range(0, 16)
+          .forEach(i -> ClusterExtensions.of(store.cluster()).setAttribute("a" + i, ""));
       awaitBackup(store);
       RequestMetrics metrics = new RequestMetrics();
       metrics.sample(store);

@@ -20,8 +20,8 @@ public enum ApiCall {
   REQUEST(
       "KeyValueStore get range stream",
       "AsyncKeyValueStore get range",
-      "Leases keepAlive timeToLive hasKeyIn list",
-      "AsyncLeases keepAlive timeToLive hasKeyIn",
+      "Leases keepAlive timeToLive list",
+      "AsyncLeases keepAlive timeToLive",
       "Watches snapshotAndWatch",
       "KeySpace get entries entriesAfter stream",
       "Coordination openSession ephemeralKey",

@@ -20,7 +20,25 @@ import java.util.stream.Stream;
 public final class ClusterName {
   private ClusterName() {}
 
-  /** See {@code RaftStore.findClusterName}. */
+  /**
+   * Looks up the name of a member's cluster, regardless of the name in {@code config}. For programs
+   * that are configured with peer addresses, but not always with the cluster name: pass the result
+   * to {@link RaftStoreConfig.Builder#clusterName}. The member must not be open.
+   *
+   * <p>If the member has been in a cluster, the name is read from its data directory. Otherwise
+   * this queries the members in {@link RaftStoreConfig.Builder#peers} or {@link
+   * RaftStoreConfig.Builder#join}, and waits for a few seconds if a machine does not respond at
+   * all.
+   *
+   * @return empty if the member has not been in a cluster yet, and no other member reports the name
+   * @throws InvalidConfigException if the data directory or the certificates cannot be used, if the
+   *     address to listen on cannot be resolved or does not belong to this machine, or if other
+   *     members report different names
+   * @throws io.replistore.api.error.UnsupportedFormatException if a newer release has written the
+   *     data directory
+   * @throws io.replistore.api.error.AddressInUseException if the address of this member is in use
+   * @throws io.replistore.api.error.CorruptionException if the data directory is damaged
+   */
   public static Optional<String> find(RaftStoreConfig config) {
     return DirectoryDisk.clusterOf(config.dataDirectory())
         .or(() -> {

@@ -4,13 +4,14 @@ import io.replistore.api.Term;
 import io.replistore.api.cluster.AutopilotStatus;
 import io.replistore.api.cluster.Cluster;
 import io.replistore.api.cluster.Role;
+import io.replistore.api.internal.ClusterExtensions;
 import io.replistore.core.internal.store.members.ClusterVersion;
 import java.util.Optional;
 
 /**
  * The cluster as this member knows it, with additional information for the engine. Never blocks.
  */
-public interface ClusterState extends Cluster {
+public interface ClusterState extends Cluster, ClusterExtensions {
   Role role();
 
   Term term();

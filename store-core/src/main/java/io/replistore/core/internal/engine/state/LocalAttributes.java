@@ -6,7 +6,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The attributes that a member publishes; see {@link
- * io.replistore.api.cluster.Cluster#setAttribute}.
+ * io.replistore.api.internal.ClusterExtensions#setAttribute}.
  */
 public final class LocalAttributes {
   private static final int CHARS_MAX = 4096;

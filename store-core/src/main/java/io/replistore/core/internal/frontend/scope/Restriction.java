@@ -19,6 +19,7 @@ import io.replistore.api.cluster.MembershipListener;
 import io.replistore.api.cluster.RollbackWindow;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.api.error.NotPermittedException;
+import io.replistore.api.internal.ClusterExtensions;
 import io.replistore.api.maintenance.Maintenance;
 import io.replistore.api.maintenance.StoreHash;
 import java.io.OutputStream;
@@ -94,7 +95,8 @@ public record Restriction(String scope, boolean isReadOnly) {
     }
   }
 
-  private record WatchedCluster(Cluster cluster, Restriction restriction) implements Cluster {
+  private record WatchedCluster(Cluster cluster, Restriction restriction)
+      implements Cluster, ClusterExtensions {
     @Override
     public String name() {
       return cluster.name();
@@ -112,7 +114,7 @@ public record Restriction(String scope, boolean isReadOnly) {
 
     @Override
     public Map<String, String> attributes(MemberId member) {
-      return cluster.attributes(member);
+      return ClusterExtensions.of(cluster).attributes(member);
     }
 
     @Override

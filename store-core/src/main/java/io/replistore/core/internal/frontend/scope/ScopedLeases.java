@@ -3,6 +3,8 @@ package io.replistore.core.internal.frontend.scope;
 import io.replistore.api.KeyRange;
 import io.replistore.api.error.LeaseKeysOutsideException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.AttachedKeys;
+import io.replistore.api.internal.LeaseTimeouts;
 import io.replistore.api.lease.AsyncLeases;
 import io.replistore.api.lease.Lease;
 import io.replistore.api.lease.LeaseId;
@@ -17,7 +19,7 @@ import java.util.function.UnaryOperator;
 
 /** Leases belong to the whole store, but only their keys inside the scope are visible. */
 record ScopedLeases(Leases leases, NamespacedResponses responses, Restriction restriction)
-    implements Leases {
+    implements Leases, LeaseTimeouts {
   @Override
   public Lease grant(Duration ttl) {
     restriction.checkChange("grant");
@@ -72,23 +74,18 @@ record ScopedLeases(Leases leases, NamespacedResponses responses, Restriction re
   }
 
   @Override
-  public boolean hasKeyIn(LeaseId id, List<KeyRange> ranges) {
-    return leases.hasKeyIn(id, responses.prefix().whole(ranges));
-  }
-
-  @Override
   public LeaseList list() {
     return leases.list();
   }
 
   @Override
   public Leases withTimeout(Duration timeout) {
-    return new ScopedLeases(leases.withTimeout(timeout), responses, restriction);
+    return new ScopedLeases(LeaseTimeouts.of(leases).withTimeout(timeout), responses, restriction);
   }
 
   /** The calls of {@link ScopedLeases} as futures. */
   record Async(AsyncLeases leases, NamespacedResponses responses, Restriction restriction)
-      implements AsyncLeases {
+      implements AsyncLeases, AttachedKeys {
     @Override
     public CompletableFuture<Lease> grant(Duration ttl) {
       return restriction.change("grant", () -> leases.grant(ttl));
@@ -133,7 +130,7 @@ record ScopedLeases(Leases leases, NamespacedResponses responses, Restriction re
 
     @Override
     public CompletableFuture<Boolean> hasKeyIn(LeaseId id, List<KeyRange> ranges) {
-      return leases.hasKeyIn(id, responses.prefix().whole(ranges));
+      return AttachedKeys.of(leases).hasKeyIn(id, responses.prefix().whole(ranges));
     }
   }
 }

@@ -4,7 +4,6 @@ import io.replistore.api.AsyncStore;
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
-import io.replistore.api.WriteCondition;
 import io.replistore.api.admin.Usage;
 import io.replistore.api.cluster.Cluster;
 import io.replistore.api.cluster.Monitoring;
@@ -12,6 +11,7 @@ import io.replistore.api.cluster.StoreMetrics;
 import io.replistore.api.cluster.StoreStatus;
 import io.replistore.api.coordination.Coordination;
 import io.replistore.api.internal.MemberExtensions;
+import io.replistore.api.internal.WriteCondition;
 import io.replistore.api.internal.WriteId;
 import io.replistore.api.kv.AsyncKeyValueStore;
 import io.replistore.api.kv.KeyValueStore;
@@ -310,7 +310,7 @@ public final class ScopedStore implements ReplicatedStore {
 
     @Override
     public Optional<AsyncStore> when(WriteCondition condition) {
-      return async.when(requests.condition(condition)).map(Async::new);
+      return extensions.when(requests.condition(condition)).map(Async::new);
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.SessionLostException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.LeaseTimeouts;
 import io.replistore.api.kv.TxnOptions;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.kv.TxnResult;
@@ -202,7 +203,7 @@ public final class BoundSession implements SessionSource {
     Duration timeout = gracePeriod().next();
     Deadline deadline = Deadline.inRealTime(timeout);
     try {
-      store.leases().withTimeout(timeout).revoke(lease.id());
+      LeaseTimeouts.of(store.leases()).withTimeout(timeout).revoke(lease.id());
       registry.journal().remove(lease.id());
     } catch (LeaseNotFoundException | StoreClosedException e) {
       registry.journal().remove(lease.id());

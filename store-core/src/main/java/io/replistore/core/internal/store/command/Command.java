@@ -1,7 +1,7 @@
 package io.replistore.core.internal.store.command;
 
 import io.replistore.api.KeyRange;
-import io.replistore.api.WriteCondition;
+import io.replistore.api.internal.WriteCondition;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.lease.LeaseId;

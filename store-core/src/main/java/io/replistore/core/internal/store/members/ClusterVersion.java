@@ -52,7 +52,7 @@ public enum ClusterVersion {
     EXTENDED_HEALTH(V0_3),
     /** The requests with which members compare hashes of their data. */
     CORRUPTION_CHECK(V0_3),
-    /** Commands that carry a {@link io.replistore.api.WriteCondition}. */
+    /** Commands that carry a {@link io.replistore.api.internal.WriteCondition}. */
     CONDITIONAL_WRITES(V0_3),
     /** Longer intervals between the heartbeats to an idle learner. */
     RARE_LEARNER_HEARTBEATS(V0_3),

@@ -8,6 +8,7 @@ import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.ResponseTooLargeException;
+import io.replistore.api.internal.MonitoringExtensions;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.internal.common.memory.MemoryBudget.Row;
 import java.util.OptionalLong;
@@ -107,7 +108,8 @@ class MemoryBudgetTest {
 
       assertThatThrownBy(() -> store.kv().range(KeyRange.all()))
           .isInstanceOf(ResponseTooLargeException.class);
-      assertThat(store.monitoring().gatewayMemoryBytes()).isEqualTo(12 * MIB);
+      assertThat(MonitoringExtensions.of(store.monitoring()).gatewayMemoryBytes())
+          .isEqualTo(12 * MIB);
     }
   }
 }

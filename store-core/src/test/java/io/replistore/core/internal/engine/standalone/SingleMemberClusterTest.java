@@ -14,6 +14,7 @@ import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.StoreClosedException;
+import io.replistore.api.internal.ClusterExtensions;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.time.ManualTicker;
 import java.time.Duration;
@@ -64,16 +65,18 @@ class SingleMemberClusterTest {
   void attributes_areItsOwnAndLimited() {
     Cluster cluster = store.cluster();
     for (int i = 0; i < 16; i++) {
-      cluster.setAttribute("a" + i, "1");
+      ClusterExtensions.of(cluster).setAttribute("a" + i, "1");
     }
-    cluster.setAttribute("a0", "2");
+    ClusterExtensions.of(cluster).setAttribute("a0", "2");
 
-    assertThat(cluster.attributes(cluster.self())).hasSize(16).containsEntry("a0", "2");
-    assertThat(cluster.attributes(OTHER)).isEmpty();
+    assertThat(ClusterExtensions.of(cluster).attributes(cluster.self()))
+        .hasSize(16)
+        .containsEntry("a0", "2");
+    assertThat(ClusterExtensions.of(cluster).attributes(OTHER)).isEmpty();
     assertThatExceptionOfType(InvalidArgumentException.class)
-        .isThrownBy(() -> cluster.setAttribute("more", "1"));
+        .isThrownBy(() -> ClusterExtensions.of(cluster).setAttribute("more", "1"));
     assertThatExceptionOfType(InvalidArgumentException.class)
-        .isThrownBy(() -> cluster.setAttribute("a0", "x".repeat(4096)));
+        .isThrownBy(() -> ClusterExtensions.of(cluster).setAttribute("a0", "x".repeat(4096)));
   }
 
   @Test

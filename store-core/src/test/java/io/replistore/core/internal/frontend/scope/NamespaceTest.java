@@ -16,6 +16,7 @@ import io.replistore.api.error.KeyNotFoundException;
 import io.replistore.api.error.LeaseKeysOutsideException;
 import io.replistore.api.error.LimitExceededException;
 import io.replistore.api.error.NotPermittedException;
+import io.replistore.api.internal.AttachedKeys;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnRequest;
@@ -182,9 +183,7 @@ class NamespaceTest {
   }
 
   private boolean hasKeyIn(KeyRange range) {
-    boolean response = part.leases().hasKeyIn(LEASE, List.of(range));
-    assertThat(part.async().leases().hasKeyIn(LEASE, List.of(range)).join()).isEqualTo(response);
-    return response;
+    return AttachedKeys.of(part.async().leases()).hasKeyIn(LEASE, List.of(range)).join();
   }
 
   @Test

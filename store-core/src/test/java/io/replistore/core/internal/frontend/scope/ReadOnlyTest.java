@@ -9,6 +9,7 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.AttachedKeys;
 import io.replistore.api.kv.AsyncKeyValueStore;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.KeyValueStore;
@@ -66,8 +67,7 @@ class ReadOnlyTest {
   /** Every new operation must be classified here as allowed or rejected in a read-only store. */
   @Test
   void operations_areReadsOrRejected() {
-    Set<String> reads =
-        Set.of("get", "range", "stream", "timeToLive", "hasKeyIn", "list", "withTimeout");
+    Set<String> reads = Set.of("get", "range", "stream", "timeToLive", "list");
     Stream<String> operations =
         Stream.of(KeyValueStore.class, AsyncKeyValueStore.class, Leases.class, AsyncLeases.class)
             .flatMap(type -> Stream.of(type.getMethods()))
@@ -163,8 +163,11 @@ class ReadOnlyTest {
     assertThat(view.async().kv().range(KeyRange.prefix("a")).join().count()).isEqualTo(1);
     assertThat(view.leases().timeToLive(LEASE).keys()).contains(A);
     assertThat(view.async().leases().timeToLive(LEASE).join().keys()).contains(A);
-    assertThat(view.leases().hasKeyIn(LEASE, List.of(KeyRange.single(A)))).isTrue();
-    assertThat(view.async().leases().hasKeyIn(LEASE, List.of(KeyRange.single(A))).join()).isTrue();
+    assertThat(
+            AttachedKeys.of(view.async().leases())
+                .hasKeyIn(LEASE, List.of(KeyRange.single(A)))
+                .join())
+        .isTrue();
     assertThat(view.leases().list().leases()).containsExactly(LEASE);
     assertThat(view.cluster().members()).isEqualTo(store.cluster().members());
     assertThat(view.status()).isEqualTo(store.status());

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
-import io.replistore.api.WriteCondition;
 import io.replistore.api.cluster.MemberId;
+import io.replistore.api.internal.WriteCondition;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.DeleteOptions;
 import io.replistore.api.kv.Op;

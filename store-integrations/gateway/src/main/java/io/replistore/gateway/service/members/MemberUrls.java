@@ -4,6 +4,7 @@ import io.replistore.api.cluster.Cluster;
 import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.NotPermittedException;
+import io.replistore.api.internal.ClusterExtensions;
 import io.replistore.gateway.service.members.MemberMetadata.Known;
 import java.util.List;
 import java.util.Map;
@@ -39,10 +40,10 @@ public record MemberUrls(
   /** Publishes this gateway's client URLs and full name to the other members. */
   public void publish(Cluster cluster) {
     try {
-      cluster.setAttribute(ATTRIBUTE, String.join(",", advertised.get()));
+      ClusterExtensions.of(cluster).setAttribute(ATTRIBUTE, String.join(",", advertised.get()));
       String name = fullNames.get(cluster.self());
       if (name != null) {
-        cluster.setAttribute(FULL_NAME, name);
+        ClusterExtensions.of(cluster).setAttribute(FULL_NAME, name);
       }
     } catch (NotPermittedException e) {
       // The gateway serves a view, and may not set member attributes.
@@ -59,7 +60,9 @@ public record MemberUrls(
     }
     List<String> configured = others.get(member);
     List<String> urls = configured == null ? known.clientUrls(member) : configured;
-    return urls.isEmpty() ? split(cluster.attributes(member).get(ATTRIBUTE)) : urls;
+    return urls.isEmpty()
+        ? split(ClusterExtensions.of(cluster).attributes(member).get(ATTRIBUTE))
+        : urls;
   }
 
   /** The name of {@code member}. It is queried only if its ID may be shortened: it may be down. */
@@ -69,7 +72,7 @@ public record MemberUrls(
       return configured;
     }
     return member.name().length() == SHORTENED_LENGTH
-        ? cluster.attributes(member).getOrDefault(FULL_NAME, member.name())
+        ? ClusterExtensions.of(cluster).attributes(member).getOrDefault(FULL_NAME, member.name())
         : member.name();
   }
 

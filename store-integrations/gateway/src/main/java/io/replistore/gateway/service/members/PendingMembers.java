@@ -8,6 +8,7 @@ import io.replistore.api.error.MemberExistsException;
 import io.replistore.api.error.MemberNotFoundException;
 import io.replistore.api.error.NotLearnerException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.ClusterExtensions;
 import io.replistore.gateway.service.flow.DelayedExecutor;
 import io.replistore.gateway.service.members.MemberMetadata.Known;
 import io.replistore.gateway.translate.EtcdStatus;
@@ -60,7 +61,7 @@ public final class PendingMembers {
 
   /** Rejects a client that is restricted to a view, and so cannot act for the member either. */
   private static void requireUnrestricted(Cluster cluster) {
-    cluster.setAttribute(ATTRIBUTE, "");
+    ClusterExtensions.of(cluster).setAttribute(ATTRIBUTE, "");
   }
 
   private static void requireFree(String address, Cluster cluster) {
@@ -184,7 +185,8 @@ public final class PendingMembers {
             .filter(one -> one.member().id().equals(member))
             .findFirst();
     // On a follower, the health may be from the leader's last round; attributes are requested now.
-    if (health.flatMap(MemberHealth::report).isPresent() || !cluster.attributes(member).isEmpty()) {
+    if (health.flatMap(MemberHealth::report).isPresent()
+        || !ClusterExtensions.of(cluster).attributes(member).isEmpty()) {
       accept(member, invitation, cluster);
     } else if (health.flatMap(MemberHealth::lastError).isPresent()) {
       dismiss(member, invitation, cluster);

@@ -3,6 +3,7 @@ package io.replistore.spring.internal.store;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.StoreLimits;
 import io.replistore.api.error.InvalidConfigException;
+import io.replistore.api.internal.MonitoringExtensions;
 import io.replistore.client.ClientTls;
 import io.replistore.client.RemoteStore;
 import io.replistore.client.RemoteStoreConfig;
@@ -32,7 +33,8 @@ final class ClientFactory {
       bundle.map(ClientTls::contexts).ifPresent(config::tls);
       ReplicatedStore store = RemoteStore.open(config.build());
       // By itself, a client only monitors certificates from files.
-      bundle.ifPresent(contexts -> store.monitoring().monitorCertificates("client", contexts));
+      bundle.ifPresent(contexts ->
+          MonitoringExtensions.of(store.monitoring()).monitorCertificates("client", contexts));
       return store;
     } catch (InvalidConfigException e) {
       throw written.translate(e, SECTION);

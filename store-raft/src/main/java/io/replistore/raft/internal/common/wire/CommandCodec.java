@@ -1,8 +1,8 @@
 package io.replistore.raft.internal.common.wire;
 
-import io.replistore.api.WriteCondition;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.UnsupportedFormatException;
+import io.replistore.api.internal.WriteCondition;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.internal.store.command.Command;
 import io.replistore.core.internal.store.command.Command.GrantedLease;

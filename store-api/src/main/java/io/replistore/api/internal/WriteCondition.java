@@ -1,12 +1,13 @@
-package io.replistore.api;
+package io.replistore.api.internal;
 
+import io.replistore.api.KeyRange;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.lease.LeaseId;
 import java.util.List;
 
 /**
- * A condition that must hold when a write is committed; see {@link AsyncStore#when}. It lets a
- * server authorize a write atomically, even one that is not a transaction.
+ * A condition that must hold when a write is committed; see {@link MemberExtensions#when}. It lets
+ * a server authorize a write atomically, even one that is not a transaction.
  *
  * @param compares the comparisons that must all hold, as in a transaction
  * @param leases the leases that must have no key in {@code excluded}; a lease that does not exist
