@@ -59,22 +59,6 @@ import org.junit.jupiter.api.Test;
 
 /** Passes null for each parameter of the store's interfaces and of its basic value types. */
 class NullArgumentsTest {
-  /** Programs may rely on these calls, which have always worked with null. */
-  private static final Set<String> ACCEPT_NULL =
-      Set.of(
-          // An empty snapshot has no key to compare with.
-          "LiveView.get Bytes",
-          "ViewSnapshot.ceiling Bytes",
-          "ViewSnapshot.floor Bytes",
-          "ViewSnapshot.get Bytes",
-          "ViewSnapshot.higher Bytes",
-          "ViewSnapshot.lower Bytes",
-          // No counter has that value, so the swap fails.
-          "SharedCounter.compareAndSet CounterValue",
-          // A program that converts in one direction never calls the other function.
-          "Codec.as Function",
-          "ViewSnapshot.asMap Function");
-
   private final Set<String> accepting = new TreeSet<>();
 
   /** Each call gets a new store, so that no call can block or close a later one. */
@@ -170,7 +154,7 @@ class NullArgumentsTest {
     checkRecipe(KeySpace.class, NullArgumentsTest::keySpace);
     checkRecipe(KeySpaceView.class, recipes -> keySpace(recipes).view());
 
-    assertThat(accepting).containsExactlyInAnyOrderElementsOf(ACCEPT_NULL);
+    assertThat(accepting).isEmpty();
   }
 
   private <T> void checkRecipe(Class<T> type, Function<Coordination, T> factory) {

@@ -2,6 +2,7 @@ package io.replistore.api.codec;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.error.InvalidArgumentException;
+import java.util.Objects;
 import java.util.function.Function;
 
 /**
@@ -75,6 +76,8 @@ public interface Codec<T> {
    */
   default <U> Codec<U> as(
       Function<? super U, ? extends T> there, Function<? super T, ? extends U> back) {
+    Objects.requireNonNull(there, "there");
+    Objects.requireNonNull(back, "back");
     return new BuiltInCodecs.OfFunctions<>(
         value -> encode(there.apply(value)), bytes -> back.apply(decode(bytes)));
   }

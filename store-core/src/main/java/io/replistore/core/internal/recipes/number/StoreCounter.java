@@ -11,6 +11,7 @@ import io.replistore.core.internal.recipes.runtime.AsyncCalls;
 import io.replistore.core.internal.recipes.runtime.ConflictRetry;
 import io.replistore.core.internal.recipes.session.RecipeKind;
 import io.replistore.core.internal.recipes.session.SessionSource;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
@@ -80,6 +81,7 @@ public final class StoreCounter implements SharedCounter {
 
   @Override
   public CounterSwap compareAndSet(CounterValue expected, long update) {
+    Objects.requireNonNull(expected, "expected");
     sessions.checkPermitted("compareAndSet");
     Seen seen = cell.read();
     if (!value(seen).equals(expected)) { // combined additions share a revision

@@ -11,6 +11,7 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Spliterator;
 import java.util.Spliterators;
@@ -34,6 +35,7 @@ record TreeSnapshot(@Nullable EntryTree tree, Revision revision) implements Diff
 
   @Override
   public Optional<KeyValue> get(Bytes key) {
+    Objects.requireNonNull(key, "key");
     return Optional.ofNullable(EntryTree.get(tree, key));
   }
 
@@ -72,6 +74,7 @@ record TreeSnapshot(@Nullable EntryTree tree, Revision revision) implements Diff
   }
 
   private @Nullable KeyValue below(Bytes key, boolean inclusive) {
+    Objects.requireNonNull(key, "key");
     KeyValue best = null;
     EntryTree node = tree;
     while (node != null) {
@@ -84,6 +87,7 @@ record TreeSnapshot(@Nullable EntryTree tree, Revision revision) implements Diff
   }
 
   private @Nullable KeyValue above(Bytes key, boolean inclusive) {
+    Objects.requireNonNull(key, "key");
     KeyValue best = null;
     EntryTree node = tree;
     while (node != null) {
