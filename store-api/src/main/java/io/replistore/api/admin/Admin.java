@@ -31,7 +31,7 @@ import java.util.function.UnaryOperator;
  * unknown outcome. The exception is {@link #revert(Bytes, Revision)}.
  *
  * <p><b>Ages</b> are lower bounds, usually within 1 s or 3 %. They omit time in which the store was
- * stopped. A client of etcd, or of a gateway before 0.5.0, counts only from its own start.
+ * stopped. A client of etcd counts only from its own start.
  *
  * <p>Thread-safe. Calls block, and fail as those of the store do.
  *

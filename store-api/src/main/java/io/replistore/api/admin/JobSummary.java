@@ -22,7 +22,7 @@ import java.util.Optional;
  *     among the partitions. Empty until each partition has succeeded
  * @param nextRun the next due time, which is in the past if the job is overdue
  * @param failures the runs that did not succeed and were neither repeated successfully nor
- *     dismissed, oldest first; since 0.6.0
+ *     dismissed, oldest first
  */
 public record JobSummary(
     String id,

@@ -120,7 +120,7 @@ public interface Claim extends Fenced, AutoCloseable {
    * the last allowed delivery, the item becomes a dead letter without a delay.
    *
    * <p>The delay is measured with wall clocks, as in a {@link SharedDelayQueue}. The delay is lost
-   * if the session ends before the release reaches the store. Consumers before 0.4.0 ignore it.
+   * if the session ends before the release reaches the store.
    *
    * @param delay at least zero, at most {@link SharedDelayQueue#DELAY_MAX}; it is rounded up to
    *     milliseconds

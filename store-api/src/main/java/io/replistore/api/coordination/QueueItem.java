@@ -9,7 +9,7 @@ import java.util.Optional;
  *
  * @param value the value of the item
  * @param added the revision in which it was added to the queue
- * @param deadLetter as {@link Claim#deadLetter}. Since 0.5.0
+ * @param deadLetter as {@link Claim#deadLetter}
  */
 public record QueueItem(Bytes value, Revision added, Optional<DeadLetter> deadLetter) {
 

@@ -18,7 +18,7 @@ import io.replistore.api.error.InvalidArgumentException;
  *     1; positive, or {@link #UNLIMITED}. If the last delivery ends without a completion, the item
  *     moves to the {@linkplain ItemQueue#deadLetters dead-letter queue}: with the release, or after
  *     a crash when the next consumer reaches it. The limit is not stored, so set it on every
- *     consumer. Since 0.4.0
+ *     consumer
  */
 public record QueueOptions(long sizeMax, long deliveriesMax) {
   /** No limit. */

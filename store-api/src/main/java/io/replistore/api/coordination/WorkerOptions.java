@@ -17,7 +17,7 @@ import java.util.function.Predicate;
  * @param itemTimeout how long a handler may take for one item before it is interrupted
  * @param drainTimeout how long {@link QueueWorker#close} waits for running handlers; may be zero
  * @param outage which exceptions mean an {@linkplain #outage(Predicate) outage}; empty if the
- *     application does not say. Since 0.7.0
+ *     application does not say
  */
 public record WorkerOptions(
     int concurrency,

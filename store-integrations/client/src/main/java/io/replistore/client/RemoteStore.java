@@ -33,8 +33,8 @@ import java.util.Objects;
  * </ul>
  *
  * <p>A remaining TTL is rounded down to seconds. A range without keys needs permission for the key
- * {@code 0x01}. etcd and gateways before 0.5.0 do not report their limits, so exceptions show the
- * client's. On etcd, a watch that starts in the past, and a progress signal, can take 100 ms.
+ * {@code 0x01}. etcd does not report its limits, so exceptions show the client's. On etcd, a watch
+ * that starts in the past, and a progress signal, can take 100 ms.
  *
  * <p>Some rarely used calls differ from those of a member:
  *

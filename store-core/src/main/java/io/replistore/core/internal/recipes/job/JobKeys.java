@@ -57,7 +57,7 @@ public final class JobKeys {
 
   /**
    * The record from which each partition starts after the number of partitions has changed. It
-   * supersedes all earlier records. Release 0.6.0 ignores it, and sweeps it like any record.
+   * supersedes all earlier records.
    */
   public static Bytes origin(RecipeKeys job) {
     return job.key("origin");

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/** The views of {@link Admin}. They mask no recipe's name, because scripts for 0.5.0 read those. */
+/** The views of {@link Admin}. They mask no recipe's name, because scripts read those. */
 final class AdminViews {
   static final List<LockKind> LOCKS =
       List.of(LockKind.LOCK, LockKind.READ_WRITE_LOCK, LockKind.SEMAPHORE);

@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The file {@code staging/RESERVE}, which holds the space that a member needs to reopen and to
  * compact on a full volume. Once released it stays as an empty file, so that a restart does not
- * hand that space to puts. Release 0.4.0 deletes it when it opens the directory.
+ * hand that space to puts.
  */
 public final class SpaceReserve {
   static final String NAME = "RESERVE";
