@@ -77,7 +77,7 @@ public final class GlobalEventExecutor extends AbstractEventExecutor
   }
 
   @Override
-  @Deprecated
+  @SuppressWarnings("deprecation") // Netty deprecates this method, but requires it.
   public void shutdown() {
     throw new UnsupportedOperationException("there is nothing to end");
   }

@@ -76,7 +76,7 @@ final class MemoryLogStorage implements LogStorage {
   }
 
   @Override
-  @Deprecated
+  @SuppressWarnings("deprecation") // jraft deprecates this method, but requires it.
   public long getTerm(long index) {
     LogEntry entry = getEntry(index);
     return entry == null ? 0 : entry.getId().getTerm();
