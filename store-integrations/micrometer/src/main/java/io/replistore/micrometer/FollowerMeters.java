@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -41,7 +42,7 @@ final class FollowerMeters implements MembershipListener {
     others.forEach(id -> meters.computeIfAbsent(id, this::register));
     Set<MemberId> gone = new HashSet<>(meters.keySet());
     gone.removeAll(others);
-    gone.forEach(id -> registry.remove(meters.remove(id)));
+    gone.forEach(id -> registry.remove(Objects.requireNonNull(meters.remove(id))));
   }
 
   private Meter register(MemberId follower) {

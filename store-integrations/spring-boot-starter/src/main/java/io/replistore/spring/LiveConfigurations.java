@@ -75,6 +75,7 @@ public final class LiveConfigurations implements ApplicationContextAware {
    * @param values the class to bind, usually a record that implements the interface
    * @throws IllegalStateException as {@link #view} does
    */
+  @SuppressWarnings("ReferenceEquality")
   public <T> T bean(String prefix, Class<T> type, Class<? extends T> values) {
     ConfigView<? extends T> view = views.view(prefix, values, true);
     InvocationHandler handler =

@@ -181,7 +181,7 @@ public abstract class AdminExtension {
     } catch (Rejection e) {
       return error(e.reason, e.status);
     } catch (InvalidEndpointRequestException e) {
-      return error(e.getReason(), WebEndpointResponse.STATUS_BAD_REQUEST);
+      return error(String.valueOf(e.getReason()), WebEndpointResponse.STATUS_BAD_REQUEST);
     } catch (StoreException e) {
       return error(StoreException.describe(e), statusOf(e));
     }

@@ -20,14 +20,12 @@ final class Fields {
 
   /** Omits an empty {@link Optional}. */
   Fields put(String name, Object value) {
-    if (value instanceof Optional<?> optional) {
-      optional.ifPresent(present -> put(name, present));
-    } else if (value instanceof Revision revision) {
-      fields.put(name, revision.value());
-    } else if (value instanceof Bytes bytes) {
-      fields.put(name, text(bytes));
-    } else {
-      fields.put(name, value instanceof Instant ? value.toString() : value);
+    switch (value) {
+      case Optional<?> optional -> optional.ifPresent(present -> put(name, present));
+      case Revision revision -> fields.put(name, revision.value());
+      case Bytes bytes -> fields.put(name, text(bytes));
+      case Instant instant -> fields.put(name, instant.toString());
+      case null, default -> fields.put(name, value);
     }
     return this;
   }

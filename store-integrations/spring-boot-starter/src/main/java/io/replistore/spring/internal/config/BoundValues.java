@@ -82,7 +82,7 @@ final class BoundValues implements PlaceholdersResolver {
   String mask(String message) {
     return values.stream()
         .filter(value -> value.length() >= MASKED_LENGTH_MIN)
-        .sorted(Comparator.comparing(String::length).reversed())
+        .sorted(Comparator.comparingInt(String::length).reversed())
         .reduce(message, (text, value) -> text.replace(value, MessageText.MASK));
   }
 }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.AbstractBindHandler;
 import org.springframework.boot.context.properties.bind.BindContext;
 import org.springframework.boot.context.properties.bind.BindHandler;
@@ -58,7 +59,7 @@ final class ListGaps extends AbstractBindHandler {
   }
 
   @Override
-  public Object onFailure(
+  public @Nullable Object onFailure(
       ConfigurationPropertyName name, Bindable<?> target, BindContext context, Exception error)
       throws Exception {
     rethrowGap(error); // also with ignoreInvalidFields
@@ -66,7 +67,7 @@ final class ListGaps extends AbstractBindHandler {
   }
 
   @Override
-  public <T> Bindable<T> onStart(
+  public <T> @Nullable Bindable<T> onStart(
       ConfigurationPropertyName name, Bindable<T> target, BindContext context) {
     check(name, target.getType().toClass(), context.getSources());
     return super.onStart(name, target, context);

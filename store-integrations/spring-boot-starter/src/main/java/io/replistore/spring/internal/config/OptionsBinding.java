@@ -71,7 +71,7 @@ final class OptionsBinding extends AbstractBindHandler {
   }
 
   @Override
-  public <T> Bindable<T> onStart(
+  public <T> @Nullable Bindable<T> onStart(
       ConfigurationPropertyName name, Bindable<T> target, BindContext context) {
     Class<?> type = target.getType().toClass();
     if (constructorOf(type).isPresent()
@@ -83,7 +83,7 @@ final class OptionsBinding extends AbstractBindHandler {
   }
 
   @Override
-  public Object onFailure(
+  public @Nullable Object onFailure(
       ConfigurationPropertyName name, Bindable<?> target, BindContext context, Exception error)
       throws Exception {
     if (!(error instanceof TakeOverException)) {

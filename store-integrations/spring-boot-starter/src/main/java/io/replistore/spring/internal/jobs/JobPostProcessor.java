@@ -91,7 +91,7 @@ public final class JobPostProcessor extends AbstractBeanFactoryAwareAdvisingPost
     // Covers the beans that other post-processors need, which exist before this is registered.
     factory.addBeanPostProcessor(
         new SmartInstantiationAwareBeanPostProcessor() {
-          /** Injected in a cycle without a proxy; Spring would reject a later one. */
+          // Injected in a cycle without a proxy; Spring would reject a later one.
           private final Set<String> injected = Collections.synchronizedSet(new HashSet<>());
 
           @Override
@@ -210,6 +210,7 @@ public final class JobPostProcessor extends AbstractBeanFactoryAwareAdvisingPost
           RootBeanDefinition definition, Class<?> type, String name) {}
 
       @Override
+      @SuppressWarnings("ReferenceEquality") // A proxy may equal its target.
       public Object postProcessAfterInitialization(Object bean, String name) {
         Object target = earlyTargets.remove(name);
         return earlyProxies.remove(name) == bean && target != null ? target : bean;

@@ -37,6 +37,7 @@ record SpringTask(TaskScheduler scheduler, Runnable runnable, Class<?> type, Met
   }
 
   /** Whether it calls {@code bean}, through any proxies. */
+  @SuppressWarnings("ReferenceEquality") // Equal beans have separate tasks.
   boolean belongsTo(Object bean) {
     ScheduledMethodRunnable call = SpringInternals.methodOf(runnable);
     return call != null && JobMethods.unproxied(call.getTarget()) == JobMethods.unproxied(bean);
