@@ -14,9 +14,9 @@ import java.util.stream.Stream;
 /**
  * Opens sessions whose requests go through a proxy of the store, which the API does not offer.
  *
- * <p>{@link RollingUpgradeTest} also runs this class on every release, and their internal classes
- * differ in package and name. So it imports none of them: it finds the recipes behind the store's
- * {@link Coordination}, and builds a second instance of them with the same context.
+ * <p>{@link RollingUpgradeTest} also runs this class on the latest release, whose internal classes
+ * may differ in package and name. So it imports none of them: it finds the recipes behind the
+ * store's {@link Coordination}, and builds a second instance of them with the same context.
  */
 final class SessionFactory {
   private final Constructor<?> newRecipes;
@@ -27,8 +27,7 @@ final class SessionFactory {
   /** Fails if the recipes of the store's version are built differently. */
   SessionFactory(ReplicatedStore store) {
     Coordination coordination = store.coordination();
-    // In 0.1.0, the coordination holds the recipes itself.
-    Object source = field(coordination, "SessionSource").orElse(coordination);
+    Object source = field(coordination, "SessionSource").orElseThrow();
     Object recipes = field(source, "Recipes").orElseThrow();
     newRecipes = constructorOfTwo(recipes.getClass());
     Class<?> registry = newRecipes.getParameterTypes()[0];
@@ -51,13 +50,10 @@ final class SessionFactory {
 
   private Coordination coordination(ReplicatedStore proxy, Bytes prefix) {
     Class<?> storeType = newRegistry.getParameterTypes()[0];
-    // Recipes take a RecipeStore since 0.6.0.
-    boolean isPlain = storeType.isInstance(proxy);
-    Object store = isPlain ? proxy : recipeStore(storeType, proxy, prefix);
+    Object store = recipeStore(storeType, proxy, prefix);
     try {
       Object recipes = newRecipes.newInstance(newRegistry.newInstance(store, context), null);
-      return (Coordination)
-          (isPlain ? over.invoke(recipes, proxy) : over.invoke(recipes, proxy, store));
+      return (Coordination) over.invoke(recipes, proxy, store);
     } catch (ReflectiveOperationException | IllegalArgumentException e) {
       throw new LinkageError("cannot build the recipes of this version", e);
     }

@@ -178,7 +178,7 @@ public final class AdminPages {
   /** Responds, or returns false if there is no endpoint with that name. */
   boolean handle(Exchange exchange, Caller caller, String name) {
     Route view = VIEWS.get(name);
-    // Both have a revert. Only that of the operations may omit "seen", for compatibility.
+    // Both have a revert. Only that of the operations may omit "seen".
     Route operation =
         hasOperations
             ? OPERATIONS.getOrDefault(name, CONFIG_CHANGES.get(name))

@@ -50,7 +50,7 @@ public final class AdminAccess {
         new ValueMask(sanitizer, showValues.isShown(security, roles), namespace.orElse("")));
   }
 
-  /** Only {@code admin-operations} permits an operation without {@code seen}, for compatibility. */
+  /** Only {@code admin-operations} permits an operation without {@code seen}. */
   void checkConditional(Parameters request) {
     if (!hasOperations && request.optional("seen").isEmpty()) {
       throw request.invalid("seen is missing");

@@ -35,7 +35,7 @@ public record Listening(Duration period, Duration shortest) {
     if (rule != Rule.ALONE && isOrchestrated && isInDns(host)) {
       period = period.plus(NEGATIVE_DNS_TTL);
     }
-    // Earlier releases did not listen here, so no timeout that a program has chosen may fail now.
+    // A test on one machine must not wait, and may have chosen short timeouts.
     boolean isLocalTest =
         rule == Rule.MAJORITY && Set.of("localhost", "127.0.0.1", "[::1]").contains(host);
     return isLocalTest
