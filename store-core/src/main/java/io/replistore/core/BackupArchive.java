@@ -127,7 +127,7 @@ public final class BackupArchive {
   private BackupCatalog read() {
     BackupCatalog catalog = BackupCatalog.read(target, cluster);
     if (catalog.clusters().isEmpty() && !catalog.unreadable().isEmpty()) {
-      throw catalog.unreadable().get(0).failure();
+      throw catalog.unreadable().getFirst().failure();
     }
     return catalog;
   }
@@ -150,7 +150,7 @@ public final class BackupArchive {
     ArchiveFiles files = all;
     while (true) {
       List<ArchiveFile> parts = files.partsOf(revision);
-      List<ArchiveFile> around = files.around(revision, parts.get(0));
+      List<ArchiveFile> around = files.around(revision, parts.getFirst());
       try {
         return BackupFile.write(file, out -> BackupMerger.write(parts, around, revision, out));
       } catch (InvalidBackupException e) {

@@ -38,10 +38,10 @@ final class LoopbackName {
       return List.of();
     }
     List<InetAddress> resolved = Routes.resolve(host);
-    if (resolved.isEmpty() || !resolved.get(0).isLoopbackAddress()) {
+    if (resolved.isEmpty() || !resolved.getFirst().isLoopbackAddress()) {
       return List.of();
     }
-    InetAddress loopback = resolved.get(0);
+    InetAddress loopback = resolved.getFirst();
     Routes peers = Routes.to(peersOf(config));
     // Test setups and local proxies use 127.0.0.1 on purpose, whereas 127.0.1.1 is the installer's.
     boolean isUnintended =
@@ -77,7 +77,7 @@ final class LoopbackName {
               + " on this machine (see /etc/hosts), where the other members cannot reach it; "
               + Plaintext.REMEDY
               + ", to listen on "
-              + free.get(0)
+              + free.getFirst()
               + " too; behind a local proxy, set bindHost to the address that it forwards to");
     }
     log.warn(

@@ -95,7 +95,7 @@ public record ProblemRules(String namespace, Consumer<Problem> found) {
       return "; 1 " + kind + " run";
     }
     Instant last = Collections.max(series.stream().map(FailedRuns::last).toList());
-    return "; " + count + " " + kind + " runs, from " + series.get(0).first() + " to " + last;
+    return "; " + count + " " + kind + " runs, from " + series.getFirst().first() + " to " + last;
   }
 
   void group(PartitionGroupStatus group, ProblemCheck.Facts facts) {

@@ -23,6 +23,6 @@ public record RangeResult(Header header, List<KeyValue> keyValues, boolean more,
 
   /** Returns the first entry, or null if there is none. */
   public @Nullable KeyValue first() {
-    return keyValues.isEmpty() ? null : keyValues.get(0);
+    return keyValues.isEmpty() ? null : keyValues.getFirst();
   }
 }

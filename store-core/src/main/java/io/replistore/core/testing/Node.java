@@ -164,7 +164,7 @@ final class Node {
   }
 
   Outcome apply(LogEntry entry) {
-    return state.machine().apply(List.of(entry)).get(0);
+    return state.machine().apply(List.of(entry)).getFirst();
   }
 
   /** Keeps an entry that was committed while this node was disconnected. */

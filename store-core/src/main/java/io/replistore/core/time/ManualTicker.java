@@ -129,7 +129,7 @@ public final class ManualTicker implements Ticker {
     }
     busyUntilNanos = Math.min(end, stop);
     long time = Math.min(end - intervalMax - 1, stop);
-    if (intervalMax > 0 && time > Nanos.plus(idle.get(0).dueNanos, intervalMax)) {
+    if (intervalMax > 0 && time > Nanos.plus(idle.getFirst().dueNanos, intervalMax)) {
       jump(time, idle, sequenceBefore);
     }
   }

@@ -27,7 +27,7 @@ public final class GatewayExample {
       store
           .watch()
           .prefix(ORDERS, signal -> signal.events().forEach(order -> writeBill(store, order)));
-      run("node", buyer().toString(), gateway.clientUrls().get(0));
+      run("node", buyer().toString(), gateway.clientUrls().getFirst());
     }
   }
 

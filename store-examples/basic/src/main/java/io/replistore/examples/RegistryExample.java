@@ -32,7 +32,7 @@ public final class RegistryExample {
       System.out.println("callable: " + orders.instances().size());
 
       registration.close();
-      System.out.println("callable: " + orders.instances().get(0).address());
+      System.out.println("callable: " + orders.instances().getFirst().address());
     }
   }
 

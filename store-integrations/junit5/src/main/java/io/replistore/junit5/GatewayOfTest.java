@@ -13,7 +13,7 @@ final class GatewayOfTest implements TestObject {
   GatewayOfTest(ReplicatedStore store) {
     requireModule();
     this.gateway = EtcdGateway.open(store, GatewayConfig.builder().listen("127.0.0.1:0").build());
-    this.endpoint = new EtcdEndpoint(gateway.clientUrls().get(0), store);
+    this.endpoint = new EtcdEndpoint(gateway.clientUrls().getFirst(), store);
   }
 
   private static void requireModule() {

@@ -285,7 +285,7 @@ public final class ReplistoreLockProvider implements ExtensibleLockProvider, Aut
         return 0;
       }
       try {
-        Duration byStore = atLeast.minus(age(store.leases().timeToLive(leases.get(0))));
+        Duration byStore = atLeast.minus(age(store.leases().timeToLive(leases.getFirst())));
         return Collections.min(List.of(left, byStore)).plusNanos(999_999).toMillis();
       } catch (LeaseNotFoundException e) {
         return 0; // lockAtMostFor is over, and lockAtLeastFor is no longer than that.

@@ -89,7 +89,7 @@ final class HealthCheck {
   private List<String> compareData() {
     List<StoreHash> hashes = new ArrayList<>();
     try {
-      SimulatedMember first = members.get().get(0);
+      SimulatedMember first = members.get().getFirst();
       Revision revision = first.call(() -> first.store().status().revision());
       for (SimulatedMember member : members.get()) {
         hashes.add(member.call(() -> hash(member.store(), revision)));
@@ -97,7 +97,7 @@ final class HealthCheck {
     } catch (StoreException | ProcessDownException e) {
       return List.of("the data cannot be compared: " + e);
     }
-    if (!hashes.stream().allMatch(hashes.get(0)::isComparableWith)) {
+    if (!hashes.stream().allMatch(hashes.getFirst()::isComparableWith)) {
       return List.of("the members have compacted to different revisions: " + hashes);
     }
     if (hashes.stream().mapToLong(StoreHash::hash).distinct().count() > 1) {

@@ -188,7 +188,7 @@ public class ReplistoreAutoConfiguration {
     /** Joins on the same store, and under the same name, as the first bean of elections. */
     @Bean
     JobLifecycle replistorePartitionGroups(List<LeaderElections> elections) {
-      return new JobLifecycle(new JobRegistry(() -> elections.get(0).registry().host()));
+      return new JobLifecycle(new JobRegistry(() -> elections.getFirst().registry().host()));
     }
 
     @Bean

@@ -94,7 +94,7 @@ record Convergence(List<TestMember> members, Duration timeout) {
       // A member that has served a linearizable read has applied everything committed before it.
       running.forEach(member -> member.store().kv().get("?", o -> o.timeout(left)));
       List<StoreHash> hashes = hashes(running);
-      boolean isComparable = hashes.stream().allMatch(hashes.get(0)::isComparableWith);
+      boolean isComparable = hashes.stream().allMatch(hashes.getFirst()::isComparableWith);
       if (isComparable && hashes.stream().mapToLong(StoreHash::hash).distinct().count() > 1) {
         throw new AssertionError("the members have different content: " + hashes);
       }

@@ -153,7 +153,7 @@ final class BoltWriter implements AutoCloseable {
         dataAt += key.length + value.length;
       }
       trees.append(page.clear());
-      Bytes first = count == 0 ? Bytes.empty() : elements.get(0).key();
+      Bytes first = count == 0 ? Bytes.empty() : elements.getFirst().key();
       elements.clear();
       pendingBytes -= bytes;
       return new Element(first, Bytes.empty(), id);

@@ -64,7 +64,7 @@ final class Proto {
   /** The value of a length-delimited field; empty if it is absent. */
   Bytes bytes(int field) {
     List<Bytes> all = repeated(field);
-    return all.isEmpty() ? Bytes.empty() : all.get(all.size() - 1);
+    return all.isEmpty() ? Bytes.empty() : all.getLast();
   }
 
   List<Bytes> repeated(int field) {

@@ -98,7 +98,7 @@ final class SnapshotFile {
             Problem.NO_BACKUP,
             "it is a zip archive of " + entries.size() + " files, not of one; unpack it first");
       }
-      ZipEntry entry = entries.get(0);
+      ZipEntry entry = entries.getFirst();
       // ZipFile does not verify the CRC, and a copy of member/snap/db has no digest of its own.
       try (CheckedInputStream in = new CheckedInputStream(zip.getInputStream(entry), new CRC32())) {
         copy(file, in, database);

@@ -28,7 +28,7 @@ public final class Main {
   /** Runs until the process is signaled to stop, or cannot continue. */
   public static void main(String[] arguments) throws InterruptedException {
     List<String> words = List.of(arguments);
-    if (!words.isEmpty() && words.get(0).equals("ctl")) {
+    if (!words.isEmpty() && words.getFirst().equals("ctl")) {
       System.exit(Ctl.runProcess(words.subList(1, words.size())));
     }
     if (words.contains("--help") || words.contains("-help") || words.contains("-h")) {

@@ -79,7 +79,7 @@ final class MemberOptions {
   RaftStoreConfig.Builder builder() {
     List<URI> advertised = advertised();
     List<URI> listening = Urls.of(flags, "listen-peer-urls", PEER_URL);
-    URI own = advertised.get(0);
+    URI own = advertised.getFirst();
     RaftStoreConfig.Builder builder =
         RaftStoreConfig.builder()
             .clusterName(clusterName(flags.text("initial-cluster-token", "etcd-cluster")))
@@ -114,9 +114,9 @@ final class MemberOptions {
    */
   private List<URI> advertised() {
     List<URI> urls = new ArrayList<>(Urls.of(flags, "initial-advertise-peer-urls", PEER_URL));
-    URI listed = urls.size() > 1 ? initialCluster(urls.get(0)).get(id) : null;
+    URI listed = urls.size() > 1 ? initialCluster(urls.getFirst()).get(id) : null;
     if (listed != null
-        && listed.getScheme().equals(urls.get(0).getScheme())
+        && listed.getScheme().equals(urls.getFirst().getScheme())
         && urls.remove(listed)) {
       urls.add(0, listed);
     }

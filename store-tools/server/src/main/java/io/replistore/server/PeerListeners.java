@@ -23,7 +23,7 @@ final class PeerListeners {
         bound.add(url);
       }
     }
-    builder.bindHost(Urls.host(bound.get(0))).bindPort(Urls.port(bound.get(0)));
+    builder.bindHost(Urls.host(bound.getFirst())).bindPort(Urls.port(bound.getFirst()));
     bound.stream().skip(1).forEach(url -> builder.alsoBind(Urls.host(url), Urls.port(url)));
   }
 

@@ -34,7 +34,7 @@ final class TlsFlags {
       Flags flags, List<URI> listen, List<URI> advertised, List<URI> cluster, boolean wasMember) {
     TlsFlags check = new TlsFlags(flags);
     check.warnOfFurtherUrls(ADVERTISE_PEER, advertised);
-    URI own = advertised.get(0);
+    URI own = advertised.getFirst();
     check.warnOfOtherPeerScheme(listen, own);
     if (Urls.isEncrypted(own)) {
       check.requireVerification("peer-");
@@ -70,7 +70,7 @@ final class TlsFlags {
       List<URI> listen, URI own, List<URI> cluster, boolean wasMember) {
     List<Integer> plaintext =
         listen.stream()
-            .filter(url -> url.equals(listen.get(0)) || !Urls.isEncrypted(url))
+            .filter(url -> url.equals(listen.getFirst()) || !Urls.isEncrypted(url))
             .map(Urls::port)
             .toList();
     for (URI url : listen) {
@@ -109,8 +109,8 @@ final class TlsFlags {
           String.format(
               "--%1$s has no effect with --%2$sauto-tls, which verifies no certificates; set"
                   + " --%2$scert-file and --%2$skey-file, or remove --%1$s",
-              demands.get(0), prefix),
-          demands.get(0));
+              demands.getFirst(), prefix),
+          demands.getFirst());
     }
   }
 
@@ -120,7 +120,7 @@ final class TlsFlags {
     List<URI> sharing = at(url, metrics);
     boolean hasTls =
         clients.isEmpty()
-            ? Urls.isEncrypted(sharing.get(sharing.size() - 1))
+            ? Urls.isEncrypted(sharing.getLast())
             : clients.stream().anyMatch(Urls::isEncrypted);
     if (!hasTls) {
       throw new UsageException(
@@ -137,7 +137,8 @@ final class TlsFlags {
 
   private void warnOfFurtherUrls(String flag, List<URI> urls) {
     if (urls.size() > 1) {
-      warnings.add(String.format("only the first URL of --%s is used: \"%s\"", flag, urls.get(0)));
+      warnings.add(
+          String.format("only the first URL of --%s is used: \"%s\"", flag, urls.getFirst()));
     }
   }
 

@@ -27,7 +27,7 @@ final class WarmUp {
    */
   static void make(EtcdGateway gateway) {
     ManagedChannel channel =
-        NettyChannelBuilder.forAddress(gateway.addresses().get(0))
+        NettyChannelBuilder.forAddress(gateway.addresses().getFirst())
             .usePlaintext()
             .proxyDetector(address -> null) // The connection goes to this process.
             .build();

@@ -69,7 +69,7 @@ public final class RangeStream implements Iterator<KeyValue> {
   private List<KeyValue> readPage(KeyRange range) {
     RangePage read = pages.apply(range);
     List<KeyValue> entries = read.keyValues();
-    rest = read.more() ? range.after(entries.get(entries.size() - 1).key()) : null;
+    rest = read.more() ? range.after(entries.getLast().key()) : null;
     return entries;
   }
 

@@ -64,7 +64,7 @@ final class EventLog implements WatchHandler {
 
   @GuardedBy("lock")
   private Revision newest() {
-    return events.isEmpty() ? Revision.ZERO : events.get(events.size() - 1).revision();
+    return events.isEmpty() ? Revision.ZERO : events.getLast().revision();
   }
 
   private void end(String cause) {

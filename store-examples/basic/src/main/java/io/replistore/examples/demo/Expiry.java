@@ -27,7 +27,7 @@ final class Expiry {
     Revision put = store.kv().put(KEY, Bytes.utf8("up"), o -> o.ttl(TTL)).revision();
     List<Event> events = log.awaitRevision(put.next());
     long lived = System.nanoTime() - granted;
-    Event last = events.get(events.size() - 1);
+    Event last = events.getLast();
     NotSoException.unless(
         last.type() == Event.Type.DELETE && last.key().equals(KEY),
         "the watcher saw no delete of the key on the lease");

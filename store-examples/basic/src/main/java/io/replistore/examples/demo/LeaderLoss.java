@@ -27,12 +27,12 @@ final class LeaderLoss {
     ReplicatedStore leader = cluster.leader();
     List<ReplicatedStore> survivors = cluster.allBut(leader);
     KeyRange writes = KeyRange.prefix(Writer.PREFIX);
-    try (Watcher watcher = survivors.get(0).watch().watch(writes, log);
+    try (Watcher watcher = survivors.getFirst().watch().watch(writes, log);
         Writer writer = new Writer(survivors)) {
       Revision stoppedAt = stop(leader, writer);
       restart(DemoCluster.nameOf(leader), stoppedAt, writer);
       writer.close();
-      watched(survivors.get(0), watcher.range());
+      watched(survivors.getFirst(), watcher.range());
       return writer.fates();
     }
   }

@@ -22,7 +22,7 @@ final class Reads {
   }
 
   void show(String prefix, List<ImportedFile> imported) {
-    get(imported.get(0));
+    get(imported.getFirst());
     pages(prefix, imported);
   }
 
@@ -40,7 +40,7 @@ final class Reads {
     RangeResult first = page;
     collect(page, keys);
     while (page.more()) {
-      KeyRange rest = KeyRange.prefix(prefix).after(keys.get(keys.size() - 1));
+      KeyRange rest = KeyRange.prefix(prefix).after(keys.getLast());
       page = store.kv().range(rest, o -> o.limit(PAGE).atRevision(first.revision()));
       collect(page, keys);
     }

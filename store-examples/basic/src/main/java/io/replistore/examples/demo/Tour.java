@@ -68,9 +68,9 @@ public final class Tour {
     start();
     List<ImportedFile> imported = importFiles(folders);
     NotSoException.unless(!imported.isEmpty(), "there was no file to import");
-    ReplicatedStore member = cluster.all().get(0);
+    ReplicatedStore member = cluster.all().getFirst();
     new Reads(member, narrator).show(PREFIX, imported);
-    showChanges(imported.get(0));
+    showChanges(imported.getFirst());
     Map<String, Fate> fates = new LeaderLoss(cluster, narrator).show();
     new Instances(cluster, narrator).show();
     compareAll(imported, fates);
@@ -90,7 +90,7 @@ public final class Tour {
   private List<ImportedFile> importFiles(Collection<Path> folders) {
     Skipped skipped = new Skipped();
     List<SourceFile> files = FileTree.scan(PREFIX, folders, skipped);
-    TreeImport treeImport = new TreeImport(cluster.all().get(0), skipped);
+    TreeImport treeImport = new TreeImport(cluster.all().getFirst(), skipped);
     long begin = System.nanoTime();
     treeImport.importAll(files);
     long nanos = System.nanoTime() - begin;
@@ -109,7 +109,7 @@ public final class Tour {
   /** Writes through the leader, and watches on a follower. */
   private void showChanges(ImportedFile file) {
     ReplicatedStore leader = cluster.leader();
-    ReplicatedStore follower = cluster.allBut(leader).get(0);
+    ReplicatedStore follower = cluster.allBut(leader).getFirst();
     Revision before = leader.kv().get(file.key()).revision();
     EventLog log = new EventLog();
     try (Watcher watcher =
@@ -119,13 +119,13 @@ public final class Tour {
       List<Change> made = new ArrayList<>(edits.changes());
       watched(follower, log, made);
       made.addAll(new Expiry(leader, narrator).show(log));
-      List<Event> all = log.awaitRevision(made.get(made.size() - 1).revision());
+      List<Event> all = log.awaitRevision(made.getLast().revision());
       NotSoException.unless(Change.of(all).equals(made), "the watcher received unexpected events");
     }
   }
 
   private void watched(ReplicatedStore follower, EventLog log, List<Change> made) {
-    Revision last = made.get(made.size() - 1).revision();
+    Revision last = made.getLast().revision();
     Timed<List<Event>> seen = Timed.of(() -> log.awaitRevision(last));
     NotSoException.unless(
         Change.of(seen.value()).equals(made), "the watcher received unexpected events");

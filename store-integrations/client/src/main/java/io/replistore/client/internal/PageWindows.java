@@ -75,9 +75,9 @@ final class PageWindows implements Function<KeyRange, RangePage> {
 
   private void narrow(List<KeyValue> page, @Nullable Bytes end) {
     if (firstKey == null) {
-      firstKey = page.get(0).key();
+      firstKey = page.getFirst().key();
     }
-    Bytes lastKey = page.get(page.size() - 1).key();
+    Bytes lastKey = page.getLast().key();
     int length = lastKey.length();
     BigInteger last = number(lastKey, length);
     BigInteger limit =

@@ -19,6 +19,6 @@ enum JobCondition {
     if (problems.isEmpty()) {
       return HEALTHY;
     }
-    return problems.get(0).kind() == Problem.Kind.JOB_OVERDUE ? OVERDUE : FAILED;
+    return problems.getFirst().kind() == Problem.Kind.JOB_OVERDUE ? OVERDUE : FAILED;
   }
 }

@@ -46,14 +46,14 @@ public final class KeyTree {
           store.stream(rest, o -> o.serializable().keysOnly().limit(KEYS_PER_PAGE)).toList();
       for (KeyValue entry : read) {
         Bytes node = node(entry.key(), prefix.length());
-        if (nodes.isEmpty() || !nodes.get(nodes.size() - 1).equals(node)) {
+        if (nodes.isEmpty() || !nodes.getLast().equals(node)) {
           nodes.add(node);
         }
       }
       if (read.size() < KEYS_PER_PAGE) {
         return new Page(nodes, null);
       }
-      rest = after(nodes.get(nodes.size() - 1), prefix.length(), range.endExclusive());
+      rest = after(nodes.getLast(), prefix.length(), range.endExclusive());
       if (rest.isEmpty()) {
         return new Page(nodes, null);
       }

@@ -18,10 +18,12 @@ final class LastBackup {
   /** Publishes when this member took its last backup, if it is responsible for backups. */
   static void publish(ReplicatedStore store) {
     List<BackupStatus> backups = store.monitoring().scheduledBackups();
-    if (!backups.isEmpty() && backups.get(0).isInCharge() && backups.get(0).newest().isPresent()) {
+    if (!backups.isEmpty()
+        && backups.getFirst().isInCharge()
+        && backups.getFirst().newest().isPresent()) {
       try {
         ClusterExtensions.of(store.cluster())
-            .setAttribute(ATTRIBUTE, backups.get(0).newest().get().toString());
+            .setAttribute(ATTRIBUTE, backups.getFirst().newest().get().toString());
       } catch (NotPermittedException | InvalidArgumentException e) {
         // The gateway serves a view and may not set member attributes, or the application has used
         // all attributes. Sampling must continue regardless.

@@ -36,7 +36,7 @@ record ConsoleQuery(Exchange exchange, Bytes body) {
   }
 
   String text(String name) {
-    return texts(name).get(0);
+    return texts(name).getFirst();
   }
 
   List<String> texts(String name) {

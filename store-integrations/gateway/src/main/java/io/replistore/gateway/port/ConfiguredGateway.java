@@ -54,7 +54,7 @@ public final class ConfiguredGateway implements OpenGateway {
     } catch (AddressInUseException e) {
       throw new InvalidConfigException(
           SECTION + "listen",
-          config.addresses().get(0),
+          config.addresses().getFirst(),
           config.metricsAddresses().isEmpty()
               ? "is in use; give each member its own port"
               : "is in use, or listen-for-metrics is; give each member its own ports");
@@ -86,7 +86,7 @@ public final class ConfiguredGateway implements OpenGateway {
   public String describe() {
     return "gateway=%s gatewayTls=%s metrics=%s authentication=%s"
         .formatted(
-            config.addresses().get(0),
+            config.addresses().getFirst(),
             config.tls().isPresent() ? "on" : "off",
             config.metricsAddresses().keySet().stream().findFirst().orElse("off"),
             rootPassword.isPresent() ? "on" : storedAuthentication());

@@ -166,7 +166,7 @@ public final class GatewayServer implements AutoCloseable {
   private NettyServerBuilder builder(GatewayLimits limits) {
     GrpcLog.suppressClosedStreams();
     GrpcWarmUp.runOnce(core.threads.named("warm-up"));
-    NettyServerBuilder builder = NettyServerBuilder.forAddress(listeners.get(0).address());
+    NettyServerBuilder builder = NettyServerBuilder.forAddress(listeners.getFirst().address());
     listeners.stream().skip(1).map(ListenEndpoint::address).forEach(builder::addListenAddress);
     return builder
         .channelFactory(core.threads::newServerChannel)

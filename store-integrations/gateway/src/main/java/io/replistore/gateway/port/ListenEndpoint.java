@@ -22,7 +22,7 @@ record ListenEndpoint(
         .filter(one -> one.address.equals(local))
         .findFirst()
         .or(() -> all.stream().filter(one -> one.isAtAnyAddressOf(local)).findFirst())
-        .orElseGet(() -> all.get(0)); // Its port was assigned at bind time.
+        .orElseGet(() -> all.getFirst()); // Its port was assigned at bind time.
   }
 
   private boolean isAtAnyAddressOf(SocketAddress local) {

@@ -131,7 +131,7 @@ public final class ExactlyOnce {
     String subject =
         caller.certificates().isEmpty()
             ? ""
-            : caller.certificates().get(0).getSubjectX500Principal().getName();
+            : caller.certificates().getFirst().getSubjectX500Principal().getName();
     return name.length() + ":" + name + subject.length() + ":" + subject;
   }
 

@@ -125,7 +125,7 @@ final class BoundJobs implements Subscription {
   private Entry<Namesakes> addJob(String name, List<Job> open) {
     var entry = new Entry<>(new Namesakes(open, Map.of()));
     Tags named = tags.and("name", name);
-    for (String outcome : open.get(0).runs().keySet()) {
+    for (String outcome : open.getFirst().runs().keySet()) {
       Meters.remove(registry, RUNS, named.and("outcome", outcome));
       entry.meters.add(
           FunctionCounter.builder(RUNS, entry, one -> one.source.runs(outcome))
@@ -137,7 +137,7 @@ final class BoundJobs implements Subscription {
     entry.meters.add(
         TimeGauge.builder(
                 SUCCESS_AGE,
-                () -> entry.source.open().get(0).successAge().toMillis(),
+                () -> entry.source.open().getFirst().successAge().toMillis(),
                 TimeUnit.MILLISECONDS)
             .description("Time since the job last succeeded on any instance")
             .tags(named)

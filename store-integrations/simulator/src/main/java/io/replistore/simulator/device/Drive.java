@@ -371,7 +371,7 @@ public final class Drive implements TaskGroup.Disk {
     databases.removeIf(database -> isClosed(database.db));
     try {
       while (!resources.isEmpty()) {
-        resources.remove(resources.size() - 1).close();
+        resources.removeLast().close();
       }
       long lost = 0;
       for (Database database : databases) {

@@ -130,7 +130,7 @@ public final class InvariantHooks {
   public static void appendEntries(Object log, List<LogEntry> entries) {
     Member member = member();
     if (member != null && !entries.isEmpty()) {
-      long first = entries.get(0).getId().getIndex();
+      long first = entries.getFirst().getId().getIndex();
       member.firstUnsyncedIndex = Math.min(member.firstUnsyncedIndex, first);
       member.unsyncedEntries = entries.size();
     }

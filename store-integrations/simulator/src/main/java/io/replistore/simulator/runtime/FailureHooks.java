@@ -56,14 +56,14 @@ public final class FailureHooks {
     if (isNamed || catchesForTheTest(me, stack)) {
       me.scheduler.lostFailures().remove(assertion);
     } else {
-      String fate = "it was caught by " + stack.get(0).getName();
+      String fate = "it was caught by " + stack.getFirst().getName();
       lose(me, assertion, assertion, fate + " and never reached the test");
     }
   }
 
   /** Whether the top of the stack is the test's code, or a helper that this code has called. */
   private static boolean catchesForTheTest(Task me, List<Class<?>> stack) {
-    String catcher = stack.get(0).getName();
+    String catcher = stack.getFirst().getName();
     if (TEST_LIBRARIES.stream().anyMatch(catcher::startsWith)) {
       return true;
     }

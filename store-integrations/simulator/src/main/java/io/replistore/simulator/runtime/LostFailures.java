@@ -47,7 +47,7 @@ public final class LostFailures {
   /** The earliest one, other than {@code reported} and its causes. */
   public @Nullable Lost first(@Nullable Throwable reported) {
     remove(FailureHooks.assertionIn(reported));
-    return pending.isEmpty() ? null : pending.get(0);
+    return pending.isEmpty() ? null : pending.getFirst();
   }
 
   /** Replaces an earlier entry for {@code key}, which is compared by identity. */

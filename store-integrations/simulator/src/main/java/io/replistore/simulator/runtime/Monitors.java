@@ -66,7 +66,7 @@ final class Monitors {
     if (me.isKilled && me.monitors.size() <= me.outerMonitors) {
       return;
     }
-    Monitor monitor = me.monitors.remove(me.monitors.size() - 1);
+    Monitor monitor = me.monitors.removeLast();
     if (monitor.owner == me && !me.monitors.contains(monitor)) {
       release(monitor);
     }
@@ -86,7 +86,7 @@ final class Monitors {
   /** Releases the monitors of a thread whose finally blocks will not run. */
   void abandon(Task me) {
     while (me.monitors.size() > me.outerMonitors) {
-      me.monitors.get(me.monitors.size() - 1).waiting.remove(me);
+      me.monitors.getLast().waiting.remove(me);
       exit(me);
     }
   }

@@ -301,8 +301,8 @@ public final class Scheduler {
     }
     int chosen = dice.below(ready.size());
     Task next = ready.get(chosen);
-    ready.set(chosen, ready.get(ready.size() - 1));
-    ready.remove(ready.size() - 1);
+    ready.set(chosen, ready.getLast());
+    ready.removeLast();
     switches++;
     if (!isEnding) {
       trace = Dice.mix(trace + next.id * Dice.GAMMA + now);
@@ -333,7 +333,7 @@ public final class Scheduler {
   /** Reports where the test's own threads are, and those that wait for a lock. */
   private void failWithStacks(String problem) {
     List<Task> all = tasks();
-    AssertionError error = at(all.get(0), problem);
+    AssertionError error = at(all.getFirst(), problem);
     for (Task task : all.subList(1, all.size())) {
       if (task.group == test || task.state == State.BLOCKED || task.state == State.LOCKING) {
         error.addSuppressed(at(task, task + " is " + task.state));

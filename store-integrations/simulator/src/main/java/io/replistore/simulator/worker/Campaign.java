@@ -157,7 +157,7 @@ public final class Campaign {
         tally);
     failures.sort(Comparator.comparingLong(Outcome::seed));
     if (!failures.isEmpty()) {
-      throw investigate(failures.get(0));
+      throw investigate(failures.getFirst());
     }
     if (skipped == finished) {
       throw new TestAbortedException("an assumption has failed with every seed");

@@ -24,7 +24,7 @@ final class FailureReport {
   /** A report on the first of {@code failures}. */
   FailureReport(Campaign.Test test, List<Outcome> failures, FaultSelection selection) {
     this.test = test;
-    failed = failures.get(0);
+    failed = failures.getFirst();
     timeline = failed.timeline();
     lines.add(summary(failed));
     if (failures.size() > 1) {

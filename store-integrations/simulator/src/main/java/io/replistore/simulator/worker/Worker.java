@@ -102,7 +102,7 @@ public final class Worker {
     AssertionError stuck = await(scheduler);
     Throwable failure = stuck != null ? stuck : scheduler.failure();
     if (failure == null && !failures.isEmpty()) {
-      failure = failures.get(0);
+      failure = failures.getFirst();
     }
     long nanos = scheduler.now();
     List<String> timeline = world.timeline().lines();

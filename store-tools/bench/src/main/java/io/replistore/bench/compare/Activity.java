@@ -40,7 +40,7 @@ record Activity(long atNanos, Map<Path, Counters> threads) {
   private static Counters counters(Path task) throws IOException {
     String cpuNanos = Files.readString(task.resolve("schedstat")).split(" ", 2)[0];
     List<String> status = Files.readAllLines(task.resolve("status"));
-    boolean isCompiler = status.get(0).contains("CompilerThre"); // Linux truncates the name
+    boolean isCompiler = status.getFirst().contains("CompilerThre"); // Linux truncates the name
     String sleeps =
         status.stream()
             .filter(line -> line.startsWith("voluntary_ctxt_switches:"))

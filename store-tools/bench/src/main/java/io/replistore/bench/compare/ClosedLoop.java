@@ -36,7 +36,7 @@ final class ClosedLoop {
     for (int caller = 0; caller < run.callers(); caller++) {
       operations.add(run.workload().prepare(stage, caller));
     }
-    operations.get(0).run(); // fails fast if the target does not support it
+    operations.getFirst().run(); // fails fast if the target does not support it
     return new ClosedLoop(order).measure(run, stage, operations);
   }
 

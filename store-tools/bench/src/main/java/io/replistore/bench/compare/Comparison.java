@@ -51,7 +51,7 @@ final class Comparison implements AutoCloseable {
    * @param turnsMax the limit on turns: some targets are never steady
    */
   void warmUp(Table table, long millis, long turnsMax) throws IOException, InterruptedException {
-    Run write = new Run(Workload.PUT, 1, table.runs().get(0).shape());
+    Run write = new Run(Workload.PUT, 1, table.runs().getFirst().shape());
     Map<Shape, List<Run>> runs =
         Stream.concat(
                 Stream.concat(Stream.of(write), table.runs().stream()).map(Run::withManyCallers),
@@ -64,7 +64,7 @@ final class Comparison implements AutoCloseable {
       warmUp(together, millis, reopensPerRun ? 1 : turnsMax);
       for (Set<Run> done : warm.values()) {
         // Another shape or a restart has replaced the members in other processes.
-        done.removeIf(run -> !run.shape().equals(together.get(0).shape()));
+        done.removeIf(run -> !run.shape().equals(together.getFirst().shape()));
         done.addAll(together);
         done.removeIf(run -> reopensPerRun);
       }

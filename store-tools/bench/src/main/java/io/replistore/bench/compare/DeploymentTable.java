@@ -119,7 +119,7 @@ record DeploymentTable(
               kinds,
               (row, kind) -> Medians.spread("%,.0f", values(row, kind, Sample::perSecond))),
           table(
-              kinds.get(0).title + " as a multiple of",
+              kinds.getFirst().title + " as a multiple of",
               kinds.subList(1, kinds.size()),
               this::ratio),
           table("CPU time in us / context switches per operation", kinds, this::cost));
@@ -131,7 +131,7 @@ record DeploymentTable(
 
     /** Divides the rates of the same turn, which were measured seconds apart. */
     private String ratio(Row row, Kind kind) {
-      double[] ours = values(row, kinds.get(0), Sample::perSecond);
+      double[] ours = values(row, kinds.getFirst(), Sample::perSecond);
       double[] theirs = values(row, kind, Sample::perSecond);
       if (ours.length == 0) {
         return "";

@@ -92,7 +92,7 @@ final class FootprintTable implements AutoCloseable {
     return new Cluster(
         "Replistore",
         members(children.stream().map(ChildProcess::handle).toList(), place),
-        () -> Integer.parseInt(children.get(0).query(Replistore.LEADER)));
+        () -> Integer.parseInt(children.getFirst().query(Replistore.LEADER)));
   }
 
   private Cluster etcd() throws Exception {

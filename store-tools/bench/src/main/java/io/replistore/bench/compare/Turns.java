@@ -64,11 +64,11 @@ final class Turns {
         ? values
         : values
             + "\n"
-            + table(kinds.get(0).title + " as a multiple of", others, "%.2f", this::ratios);
+            + table(kinds.getFirst().title + " as a multiple of", others, "%.2f", this::ratios);
   }
 
   private DoubleStream ratios(String row, Kind kind) {
-    List<Double> ours = values(row, kinds.get(0));
+    List<Double> ours = values(row, kinds.getFirst());
     List<Double> theirs = values(row, kind);
     return ours.isEmpty() || theirs.contains(0.0)
         ? DoubleStream.empty()

@@ -120,8 +120,8 @@ final class ZooKeeperClient implements Client {
 
   @Override
   public void putAll(List<byte[]> keys, byte[] value) throws Exception {
-    if (client.checkExists().forPath(path(keys.get(0))) == null) {
-      client.create().creatingParentsIfNeeded().forPath(parent(keys.get(0)));
+    if (client.checkExists().forPath(path(keys.getFirst())) == null) {
+      client.create().creatingParentsIfNeeded().forPath(parent(keys.getFirst()));
       commit(keys, path -> client.transactionOp().create().forPath(path, value));
     } else {
       commit(keys, path -> client.transactionOp().setData().forPath(path, value));

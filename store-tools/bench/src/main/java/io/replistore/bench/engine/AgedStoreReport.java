@@ -115,7 +115,7 @@ public final class AgedStoreReport {
         before,
         after,
         after / before,
-        aged.get(0) / 1e6);
+        aged.getFirst() / 1e6);
   }
 
   private static double medianMicros(List<Long> nanos) {

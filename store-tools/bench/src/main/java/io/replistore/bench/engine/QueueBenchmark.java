@@ -62,7 +62,7 @@ public class QueueBenchmark {
   @Benchmark
   public DeleteResult addAndTake() {
     add();
-    Bytes first = store.kv().range(QUEUE, o -> o.limit(1)).keyValues().get(0).key();
+    Bytes first = store.kv().range(QUEUE, o -> o.limit(1)).keyValues().getFirst().key();
     return store.kv().delete(KeyRange.single(first));
   }
 }

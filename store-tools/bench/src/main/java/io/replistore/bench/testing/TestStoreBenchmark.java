@@ -69,7 +69,7 @@ public class TestStoreBenchmark {
       List<WatchSignal> signals = new ArrayList<>();
       test.store().watch().prefix("/config/", signals::add);
       test.compactBehindWatchers(other -> other.kv().put("/config/rate", "200"));
-      check(signals.get(0) instanceof WatchSignal.Compacted);
+      check(signals.getFirst() instanceof WatchSignal.Compacted);
     }
   }
 

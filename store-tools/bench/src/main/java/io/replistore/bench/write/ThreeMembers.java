@@ -40,7 +40,7 @@ final class ThreeMembers implements AutoCloseable {
                   .build()));
     }
     // Waits for a leader.
-    stores.get(0).kv().put("ready", "yes", o -> o.timeout(Duration.ofMinutes(1)));
+    stores.getFirst().kv().put("ready", "yes", o -> o.timeout(Duration.ofMinutes(1)));
   }
 
   private static String name(int member) {

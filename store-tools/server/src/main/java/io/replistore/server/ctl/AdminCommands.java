@@ -127,7 +127,7 @@ final class AdminCommands {
               + "\"; pass one of these IDs: "
               + ids.stream().map(Output::shellWord).collect(Collectors.joining(" ")));
     }
-    return ids.isEmpty() ? job : ids.get(0);
+    return ids.isEmpty() ? job : ids.getFirst();
   }
 
   /** A plain job's name is stored without colons, and its scope has the original. */
@@ -397,7 +397,7 @@ final class AdminCommands {
     if (found.size() > 1) {
       throw new CtlException("\"" + name + "\" is ambiguous; pass --kind with one of " + found);
     }
-    return parameter("kind", found.get(0)) + parameter("name", name);
+    return parameter("kind", found.getFirst()) + parameter("name", name);
   }
 
   private static int positive(int first) {

@@ -113,7 +113,7 @@ record Output(PrintStream out, PrintStream err, boolean isJson) {
 
   private void print(List<List<String>> lines) {
     StringBuilder format = new StringBuilder();
-    for (int i = 0; i < lines.get(0).size(); i++) {
+    for (int i = 0; i < lines.getFirst().size(); i++) {
       int column = i;
       int width = lines.stream().mapToInt(line -> line.get(column).length()).max().orElseThrow();
       format.append("%-").append(Math.min(width, WIDTH_MAX)).append("s  ");

@@ -129,7 +129,7 @@ final class Syntax {
     ParseResult leading = parse(arguments);
     List<String> unknown = words(leading);
     if (!unknown.isEmpty()) {
-      throw new CtlException("unknown command " + unknown.get(0) + "; see --help");
+      throw new CtlException("unknown command " + unknown.getFirst() + "; see --help");
     }
     if (!leading.hasSubcommand()) {
       throw new CtlException("the command is missing");
@@ -170,10 +170,10 @@ final class Syntax {
       if (e.getArgSpec() instanceof OptionSpec flag && flag.longestName().equals("--put")) {
         throw new CtlException("--put needs NAME=VALUE");
       }
-      String last = arguments.get(arguments.size() - 1);
+      String last = arguments.getLast();
       boolean lacksValue =
           e instanceof MissingParameterException missing
-              && missing.getMissing().get(0) instanceof OptionSpec flag
+              && missing.getMissing().getFirst() instanceof OptionSpec flag
               && flag.longestName().equals(last);
       throw new CtlException(
           lacksValue ? last + " needs a value" : e.getMessage() + "; see --help");

@@ -27,7 +27,9 @@ final class ContextCertificates {
       path.addAll(presentedChain(context));
     }
     boolean hasOwn = !(context instanceof InspectableContext known && known.chain().isEmpty());
-    return path.stream().map(one -> status(use, !hasOwn || !one.equals(path.get(0)), one)).toList();
+    return path.stream()
+        .map(one -> status(use, !hasOwn || !one.equals(path.getFirst()), one))
+        .toList();
   }
 
   /**

@@ -83,7 +83,7 @@ public record Option(
         if (types.isEmpty() && argument instanceof Boolean isOn) {
           return isOn ? call(method, builder) : builder;
         }
-        if (types.size() == 1 && types.get(0).isInstance(argument)) {
+        if (types.size() == 1 && types.getFirst().isInstance(argument)) {
           return call(method, builder, argument);
         }
       }

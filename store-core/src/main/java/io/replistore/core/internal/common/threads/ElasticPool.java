@@ -256,7 +256,7 @@ public final class ElasticPool extends DaemonPool {
   }
 
   private void report(List<Worker> slow) {
-    Worker first = slow.get(0);
+    Worker first = slow.getFirst();
     long seconds = TimeUnit.NANOSECONDS.toSeconds(first.progress().lastedNanos());
     String entry = StackInspector.entry(first);
     Object caller = first.progress().caller();

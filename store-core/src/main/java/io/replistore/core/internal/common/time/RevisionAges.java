@@ -74,7 +74,7 @@ public final class RevisionAges implements Ages {
 
   @GuardedBy("lock")
   private void append(Sample sample) {
-    if (samples.isEmpty() || sample.revision > samples.get(samples.size() - 1).revision) {
+    if (samples.isEmpty() || sample.revision > samples.getLast().revision) {
       samples.add(sample);
     }
   }
@@ -86,7 +86,7 @@ public final class RevisionAges implements Ages {
     List<Sample> all = samples;
     List<Sample> kept = new ArrayList<>();
     for (int i = 0; i < all.size(); i++) {
-      if (i == 0 || i == all.size() - 1 || isFar(kept.get(kept.size() - 1), all.get(i + 1), now)) {
+      if (i == 0 || i == all.size() - 1 || isFar(kept.getLast(), all.get(i + 1), now)) {
         kept.add(all.get(i));
       }
     }
@@ -139,7 +139,7 @@ public final class RevisionAges implements Ages {
   public long newest() {
     lock.lock();
     try {
-      return samples.isEmpty() ? 0 : samples.get(samples.size() - 1).revision;
+      return samples.isEmpty() ? 0 : samples.getLast().revision;
     } finally {
       lock.unlock();
     }

@@ -44,7 +44,7 @@ public final class UsageCheck implements Supplier<SSLContext> {
     SSLContext context = contexts.get();
     if (!context.equals(checked.getAndSet(context))
         && context instanceof InspectableContext known
-        && !isAllowed(known.chain().get(0))) {
+        && !isAllowed(known.chain().getFirst())) {
       log.warn(
           "other members will reject this member's certificate, because members both accept and open connections; issue it with extendedKeyUsage=serverAuth,clientAuth missing={}",
           name);

@@ -77,7 +77,7 @@ final class LocalLog implements Proposer {
     LogEntry entry =
         new LogEntry(machine.appliedIndex() + 1, TERM, command, id, true, timeOfTerm.apply(TERM));
     try {
-      return machine.apply(List.of(entry)).get(0);
+      return machine.apply(List.of(entry)).getFirst();
     } catch (RuntimeException | Error e) {
       // Catch errors too: the state may be partly changed, so nothing more may be applied to it.
       log.error("failed to apply a command; stopping the store", e);

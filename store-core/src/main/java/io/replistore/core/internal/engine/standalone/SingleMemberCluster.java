@@ -131,7 +131,7 @@ final class SingleMemberCluster implements ClusterState {
     long applied = state.machine().appliedIndex();
     MemberHealth own =
         new MemberHealth(
-            members().get(0),
+            members().getFirst(),
             memberState().condition(),
             0,
             Optional.of(Duration.ZERO),

@@ -270,7 +270,7 @@ final class BarrierRounds {
     if (left.succeeded()) {
       return Departure.LAST;
     }
-    boolean wasThere = ((TxnResult) left.results().get(0)).succeeded();
+    boolean wasThere = ((TxnResult) left.results().getFirst()).succeeded();
     return wasThere ? Departure.BEFORE_OTHERS : Departure.GONE_BEFORE;
   }
 

@@ -58,7 +58,7 @@ public record ConfigAdmin(AdminScope scope) {
     boolean hasMore = recorded.next().isPresent() || rest.size() > shown.size();
     return new Page<>(
         shown.stream().flatMap(keys -> status(keys, views).stream()).toList(),
-        hasMore ? Optional.of(shown.get(shown.size() - 1).name()) : Optional.empty());
+        hasMore ? Optional.of(shown.getLast().name()) : Optional.empty());
   }
 
   private Page<HistoryKeys> recorded(PageOptions page) {

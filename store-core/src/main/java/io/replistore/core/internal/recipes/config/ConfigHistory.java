@@ -77,7 +77,7 @@ record ConfigHistory(StoredValues now, List<Step> steps) {
   }
 
   Revision latest() {
-    return steps.isEmpty() ? Revision.ZERO : steps.get(0).revision();
+    return steps.isEmpty() ? Revision.ZERO : steps.getFirst().revision();
   }
 
   /**

@@ -93,7 +93,7 @@ final class Edits implements ConfigEdit {
     if (result.succeeded()) {
       return Optional.of(result.revision());
     }
-    if (result.results().get(0) instanceof TxnResult guarded && !guarded.succeeded()) {
+    if (result.results().getFirst() instanceof TxnResult guarded && !guarded.succeeded()) {
       throw new GuardFailedException(ConfigUpdater.subject(stored.prefix()));
     }
     return Optional.empty();

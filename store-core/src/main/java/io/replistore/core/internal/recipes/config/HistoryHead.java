@@ -62,7 +62,7 @@ record HistoryHead(
   }
 
   Version newest() {
-    return versions.get(versions.size() - 1);
+    return versions.getLast();
   }
 
   boolean endsWith(ConfigContent content) {

@@ -136,7 +136,7 @@ record HistoryWriter(
       if (layout() == Fields.Layout.BINARY) {
         ops.add(Op.delete(keys.head(Fields.Layout.TEXT)));
       }
-      HistoryHead.Version oldest = next.versions().get(0);
+      HistoryHead.Version oldest = next.versions().getFirst();
       ops.add(
           Op.delete(
               keys.diffsBefore(oldest.bytes() > 0 ? oldest.revision() : oldest.revision().next())));

@@ -45,7 +45,7 @@ public final class ReserveRules {
   public static @Nullable Move onlyMove(TxnRequest request) {
     List<TxnRequest> adding =
         levels(request).stream().filter(level -> !isHarmless(level)).limit(2).toList();
-    return adding.size() == 1 ? Move.in(adding.get(0)) : null;
+    return adding.size() == 1 ? Move.in(adding.getFirst()) : null;
   }
 
   /** {@code request}, and the transactions that are nested in it. */

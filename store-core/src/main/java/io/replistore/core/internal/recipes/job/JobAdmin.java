@@ -139,7 +139,7 @@ public record JobAdmin(AdminScope scope) {
     }
     // Only up to the latest known failure, or a time in the future would hide later ones.
     long to = open.stream().mapToLong(runs -> runs.last().toEpochMilli()).max().orElseThrow();
-    Bytes key = JobKeys.dismissal(keys, open.get(0).first().toEpochMilli(), to);
+    Bytes key = JobKeys.dismissal(keys, open.getFirst().first().toEpochMilli(), to);
     scope.store().kv().put(key, Bytes.empty());
     return true;
   }

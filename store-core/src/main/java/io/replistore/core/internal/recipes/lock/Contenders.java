@@ -30,7 +30,8 @@ record Contenders(List<KeyValue> holders, List<KeyValue> waiters) {
           case LOCK, ELECTION -> 1;
           case READ_WRITE_LOCK -> leadingReaders(keys.inner("read").all(), all);
           case SEMAPHORE ->
-              fitting(new Predecessors.Permits(queue, 0, permits(keys, all.get(0), entries)), all);
+              fitting(
+                  new Predecessors.Permits(queue, 0, permits(keys, all.getFirst(), entries)), all);
         };
     int holders = Math.max(1, sharing);
     return new Contenders(all.subList(0, holders), all.subList(holders, all.size()));

@@ -34,7 +34,7 @@ public record LockAdmin(AdminScope scope, LockKind kind) {
     if (now.holders().isEmpty()) {
       return Optional.empty();
     }
-    Revision since = heldSince(keys, now.holders().get(0).createRevision(), read.revision());
+    Revision since = heldSince(keys, now.holders().getFirst().createRevision(), read.revision());
     return Optional.of(
         new LockStatus(
             kind,
@@ -48,7 +48,7 @@ public record LockAdmin(AdminScope scope, LockKind kind) {
 
   /** Whether the holder has acquired {@code lock} through {@link QueueLock#asLeadership}. */
   public boolean isLeadership(LockStatus lock) {
-    long token = lock.holders().get(0).token().value();
+    long token = lock.holders().getFirst().token().value();
     return scope.stream(recipe().keys(lock.name()).inner(QueueLock.LEADERSHIP).all())
         .anyMatch(entry -> entry.createRevision().value() == token);
   }

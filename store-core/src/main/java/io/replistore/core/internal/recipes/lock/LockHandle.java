@@ -147,7 +147,7 @@ public abstract class LockHandle implements Fenced {
         o -> o.timeout(session.gracePeriod().next()),
         (deleted, failure) -> {
           if (deleted != null) {
-            acquisition.onReleased(((DeleteResult) deleted.results().get(0)).deleted());
+            acquisition.onReleased(((DeleteResult) deleted.results().getFirst()).deleted());
           } else {
             retryRelease();
           }

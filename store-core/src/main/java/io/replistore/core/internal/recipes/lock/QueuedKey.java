@@ -143,7 +143,7 @@ public record QueuedKey(BoundSession session, Bytes key, Bytes value, Predecesso
       } else if (onlyIfFree) {
         onRejected(FenceKey.of(response));
       } else {
-        onContended((TxnResult) response.results().get(0));
+        onContended((TxnResult) response.results().getFirst());
       }
     }
 

@@ -254,7 +254,7 @@ final class Additions {
     }
     long sentNanos = context.ticker().nanos();
     var _ =
-        cell.replaceAsync(seen, batch.get(batch.size() - 1).sum, context)
+        cell.replaceAsync(seen, batch.getLast().sum, context)
             .whenComplete((outcome, failure) -> {
               if (failure != null) {
                 fail(batch, failure);
@@ -283,7 +283,7 @@ final class Additions {
         Addition one = waiting.remove();
         boolean isRead = !one.changes(seen.number()) && (seen.exists() || one.stopsAtZero);
         boolean fits = !overflows(sum, one.delta) && (sum > 0 || !one.stopsAtZero);
-        boolean hasSign = batch.isEmpty() || (one.delta < 0) == (batch.get(0).delta < 0);
+        boolean hasSign = batch.isEmpty() || (one.delta < 0) == (batch.getFirst().delta < 0);
         if (one.isCovered && isRead) {
           news.add(() -> one.result.complete(new CounterValue(seen.number(), seen.revision())));
         } else if (one.isCovered && overflows(seen.number(), one.delta)) {

@@ -51,7 +51,7 @@ public record PartitionAdmin(AdminScope scope) {
     if (entries.isEmpty()) {
       return Optional.empty();
     }
-    PartitionKeys keys = new PartitionKeys(name, PartitionKeys.countIn(entries.get(0)));
+    PartitionKeys keys = new PartitionKeys(name, PartitionKeys.countIn(entries.getFirst()));
     int participants =
         (int) entries.stream().filter(entry -> keys.memberIn(entry.key()) != null).count();
     Map<String, List<KeyValue>> byOwner =
@@ -68,7 +68,7 @@ public record PartitionAdmin(AdminScope scope) {
 
   private static PartitionGroupStatus.Share share(PartitionKeys keys, List<KeyValue> owned) {
     return new PartitionGroupStatus.Share(
-        PartitionKeys.ownerOf(owned.get(0)).value().utf8(),
+        PartitionKeys.ownerOf(owned.getFirst()).value().utf8(),
         owned.stream().map(entry -> keys.partitionIn(entry.key())).toList());
   }
 }

@@ -78,9 +78,9 @@ public final class StorePartitionGroup implements PartitionGroup {
   @Override
   public Map<Integer, PartitionOwner> owners() {
     List<KeyValue> entries = sessions.store().kv().range(keys.owners()).keyValues();
-    if (!entries.isEmpty() && PartitionKeys.countIn(entries.get(0)) != count()) {
+    if (!entries.isEmpty() && PartitionKeys.countIn(entries.getFirst()) != count()) {
       throw new PartitionCountMismatchException(
-          name(), count(), PartitionKeys.countIn(entries.get(0)));
+          name(), count(), PartitionKeys.countIn(entries.getFirst()));
     }
     return ownersIn(entries);
   }

@@ -117,7 +117,7 @@ final class HandlerCall implements LossListener, NeverBlocks {
 
   private static String withRootCause(Throwable failure) {
     List<Throwable> chain = chainOf(failure);
-    Throwable root = chain.get(chain.size() - 1);
+    Throwable root = chain.getLast();
     String text = failure.toString();
     return text.contains(root.toString()) ? text : text + "; caused by " + root;
   }

@@ -39,7 +39,7 @@ record OldestItem(AdminScope scope, ItemOrder order, QueueKeys keys) {
     for (int reads = 0; reads < READS_MAX && !rest.isEmpty(); reads++) {
       List<KeyValue> head = head(rest);
       head.forEach(item -> created.add(item.createRevision()));
-      rest = head.isEmpty() ? KeyRange.none() : laterPriorities(head.get(head.size() - 1));
+      rest = head.isEmpty() ? KeyRange.none() : laterPriorities(head.getLast());
     }
     return created.stream().min(Comparator.naturalOrder());
   }

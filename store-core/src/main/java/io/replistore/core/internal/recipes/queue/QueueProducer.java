@@ -102,7 +102,7 @@ final class QueueProducer {
             newItemId(queue.order().prefixOfRedrive(former, queue.ticker().epochMillis())), value));
     List<Op> move = List.of(Op.nested(TxnRequest.when(claim).then(ops)));
     return (TxnResult)
-        withinBound(guard -> commit(queue.store().withReserve(), guard, move)).results().get(0);
+        withinBound(guard -> commit(queue.store().withReserve(), guard, move)).results().getFirst();
   }
 
   private TxnResult commit(RecipeStore store, List<Compare> guard, List<Op> ops) {

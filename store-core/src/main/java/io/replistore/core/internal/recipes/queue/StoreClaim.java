@@ -295,7 +295,7 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
             .then(with(request.success(), completion))
             .orElse(with(request.failure(), completion));
     TxnResult result = Txns.commit(store, both, timing);
-    onCompletion((TxnResult) result.results().get(result.results().size() - 1));
+    onCompletion((TxnResult) result.results().getLast());
     return result;
   }
 

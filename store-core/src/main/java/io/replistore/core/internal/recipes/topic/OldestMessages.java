@@ -33,8 +33,7 @@ record OldestMessages(List<KeyValue> messages, long count) {
       return Optional.empty();
     }
     List<KeyValue> first = page.keyValues();
-    Revision complete =
-        page.more() ? keys.createdAfter(first.get(first.size() - 1)) : page.revision();
+    Revision complete = page.more() ? keys.createdAfter(first.getLast()) : page.revision();
     if (complete.equals(Revision.ZERO)) {
       return Optional.empty();
     }

@@ -101,7 +101,7 @@ final class RetainedMessages {
     List<Position> taken = new ArrayList<>();
     while (!left.isEmpty()
         && (taken.size() < PIECE_MESSAGES_MAX
-            || left.getFirst().revision().equals(taken.get(taken.size() - 1).revision()))) {
+            || left.getFirst().revision().equals(taken.getLast().revision()))) {
       taken.add(left.removeFirst());
     }
     // One by one, because together they may exceed the response size limit.

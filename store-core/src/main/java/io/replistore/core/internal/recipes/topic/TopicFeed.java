@@ -253,7 +253,7 @@ final class TopicFeed<T> implements TopicSubscription, ListWatch.Handler {
       listAgain(e, listed);
       return;
     }
-    deliver(piece, piece.get(piece.size() - 1).createRevision());
+    deliver(piece, piece.getLast().createRevision());
     submit(() -> deliverPage(kept, listed));
   }
 
@@ -272,7 +272,7 @@ final class TopicFeed<T> implements TopicSubscription, ListWatch.Handler {
     if (!messages.isEmpty()) {
       listener.onMessages(new TopicBatch<>(messages, covered));
     }
-    KeyValue newest = entries.get(entries.size() - 1);
+    KeyValue newest = entries.getLast();
     last = new ResumePoint.LastMessage(newest.key(), newest.createRevision());
     next = covered.next();
   }

@@ -174,7 +174,7 @@ final class TopicRetention {
   private TxnResult remove(List<KeyValue> messages, Revision mark) {
     List<Op> ops = new ArrayList<>();
     messages.forEach(message -> ops.add(Op.delete(message.key())));
-    Revision last = messages.get(messages.size() - 1).createRevision();
+    Revision last = messages.getLast().createRevision();
     ops.add(Op.put(keys.trimmed(), Codec.int64().encode(last.value())));
     return store
         .withReserve()

@@ -96,7 +96,7 @@ public final class MvccStateMachine implements StateMachine {
   @Override
   public List<Outcome> apply(List<LogEntry> entries) {
     if (store.meta().isJumpPending() && !entries.isEmpty()) {
-      store.jumpTo(JumpTarget.at(store.meta().jump(), entries.get(0).term(), store.revision()));
+      store.jumpTo(JumpTarget.at(store.meta().jump(), entries.getFirst().term(), store.revision()));
     }
     List<Outcome> outcomes = new ArrayList<>(entries.size());
     BatchResponseLimit responses = new BatchResponseLimit(responseBytesMax);

@@ -42,11 +42,11 @@ public record ArchiveFiles(List<ArchiveFile> files, List<Unreadable> unreadable)
 
   public ArchivedCluster summary() {
     List<ArchiveFile> timeline = timeline();
-    ArchiveFile newest = files.get(0);
+    ArchiveFile newest = files.getFirst();
     return new ArchivedCluster(
         newest.clusterId(),
-        timeline.get(timeline.size() - 1).time(),
-        timeline.get(0).time(),
+        timeline.getLast().time(),
+        timeline.getFirst().time(),
         newest.revision(),
         newest.header().liveBytes());
   }
@@ -56,7 +56,7 @@ public record ArchiveFiles(List<ArchiveFile> files, List<Unreadable> unreadable)
   }
 
   Revision oldest() {
-    return files.get(files.size() - 1).revision();
+    return files.getLast().revision();
   }
 
   /** Whether this cluster was restored or recovered. No other reaches such revisions. */
@@ -80,8 +80,8 @@ public record ArchiveFiles(List<ArchiveFile> files, List<Unreadable> unreadable)
    * @throws StoreException if a newer file cannot be read
    */
   public Revision newest() {
-    requireReadable(timeline().get(0).name().time(), Instant.MAX);
-    return files.get(0).revision();
+    requireReadable(timeline().getFirst().name().time(), Instant.MAX);
+    return files.getFirst().revision();
   }
 
   /** Throws if an unreadable file was started after {@code from} and no later than {@code to}. */
@@ -148,7 +148,7 @@ public record ArchiveFiles(List<ArchiveFile> files, List<Unreadable> unreadable)
    * @throws StoreException if a required file is unreadable
    */
   public List<ArchiveFile> partsOf(Revision revision) {
-    if (revision.isAfter(files.get(0).revision())) {
+    if (revision.isAfter(files.getFirst().revision())) {
       throw new FutureRevisionException(revision, newest());
     }
     List<ArchiveFile> parts = findParts(revision);
@@ -163,7 +163,7 @@ public record ArchiveFiles(List<ArchiveFile> files, List<Unreadable> unreadable)
             .map(header -> header.compactRevision().orElse(header.revision()))
             .filter(revision::isBefore)
             .min(Comparator.naturalOrder())
-            .orElse(files.get(0).revision());
+            .orElse(files.getFirst().revision());
     throw new CompactedException(revision, next);
   }
 

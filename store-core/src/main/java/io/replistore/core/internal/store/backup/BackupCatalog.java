@@ -125,7 +125,7 @@ public record BackupCatalog(String name, List<ArchiveFiles> clusters, List<Unrea
    * of release 0.1.0 is upgraded, in which case the ID is even, or just after a restore.
    */
   private static boolean isSameClusterWithNewId(ArchiveFiles later, ArchiveFiles earlier) {
-    ArchiveFile last = earlier.files().get(0);
+    ArchiveFile last = earlier.files().getFirst();
     return last.header().clusterId().isEmpty()
         && !later.oldest().isBefore(last.revision())
         && (later.summary().id().matches(".*[02468ace]") || earlier.isRestored());

@@ -43,8 +43,8 @@ public record BackupMerger(List<ArchiveFile> around, List<BackupReader> parts, l
   public static BackupSummary write(
       List<ArchiveFile> files, List<ArchiveFile> around, Revision revision, OutputStream out)
       throws IOException {
-    BackupHeader first = files.get(0).header();
-    BackupHeader last = files.get(files.size() - 1).header();
+    BackupHeader first = files.getFirst().header();
+    BackupHeader last = files.getLast().header();
     BackupHeader header = BackupHeaders.spanning(first.compactRevision(), revision, last);
     List<BackupReader> parts = new ArrayList<>();
     try {

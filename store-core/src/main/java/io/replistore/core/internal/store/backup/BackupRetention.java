@@ -25,7 +25,7 @@ public final class BackupRetention {
     if (newest.isEmpty()) {
       return List.of();
     }
-    Revision oldest = newest.get(newest.size() - 1).revision();
+    Revision oldest = newest.getLast().revision();
     Set<ArchiveFile> kept = new HashSet<>(newest);
     files.stream().filter(file -> file.revision().isAfter(oldest)).forEach(kept::add);
     kept.addAll(lastOfEach(backups, LocalDate::toEpochDay, schedule.keepDaily()));

@@ -24,7 +24,7 @@ final class BackupTimeline {
       }
     }
     List<ArchiveFile> plausible = new ArrayList<>();
-    Run longest = runs.isEmpty() ? null : runs.get(runs.size() - 1);
+    Run longest = runs.isEmpty() ? null : runs.getLast();
     for (Run run = longest; run != null; run = run.before()) {
       plausible.add(run.last());
     }

@@ -42,7 +42,7 @@ public sealed interface MemberChange {
 
     @Override
     public MemberId member() {
-      return members.get(0).id();
+      return members.getFirst().id();
     }
   }
 

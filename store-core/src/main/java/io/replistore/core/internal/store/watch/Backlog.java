@@ -107,7 +107,7 @@ final class Backlog {
     for (WatchSignal signal : signals) {
       List<Event> events = signal.events();
       if (!events.isEmpty()) {
-        return events.get(0).revision().value();
+        return events.getFirst().revision().value();
       }
     }
     return Long.MAX_VALUE;

@@ -49,7 +49,7 @@ final class FanOut {
    */
   static Events from(long next, Events matching) {
     List<Event> events = matching.events();
-    if (events.get(0).revision().value() >= next) {
+    if (events.getFirst().revision().value() >= next) {
       return matching;
     }
     return new Events(

@@ -220,7 +220,7 @@ final class HubWatcher implements Watcher {
       boolean wrongForm =
           filter.previous() && commit.lacksPrevious() && FanOut.lacksPrevious(events);
       if (wrongForm || !backlog.offer(signal)) {
-        fallBehind(events.get(0).revision().value());
+        fallBehind(events.getFirst().revision().value());
         return false;
       }
       next = commit.revision().value() + 1;

@@ -121,10 +121,10 @@ record Explanations(
             .map(Op.Range.class::cast)
             .sorted(Comparator.comparing(Explanations::pinnedAt))
             .toList();
-    Op.Range oldest = reads.get(0);
+    Op.Range oldest = reads.getFirst();
     return rejection == Rejection.COMPACTED
         ? compacted(oldest.range().start(), pinnedAt(oldest), pinnedAt(oldest).next())
-        : future(pinnedAt(reads.get(reads.size() - 1)));
+        : future(pinnedAt(reads.getLast()));
   }
 
   /** {@code txn} with nothing but its compares and those of its nested transactions. */
@@ -203,7 +203,7 @@ record Explanations(
   /** The first candidate that does not exist; the last one if all others do. */
   private static <T> CompletableFuture<T> firstMissing(
       List<T> candidates, Function<T, CompletableFuture<Boolean>> exists) {
-    T first = candidates.get(0);
+    T first = candidates.getFirst();
     return candidates.size() == 1
         ? completedFuture(first)
         : exists

@@ -88,7 +88,7 @@ public final class KeyValueRequests {
             : ttls.send(
                 TxnRequest.when().then(put),
                 deadline,
-                txn -> send((Op.Put) txn.success().get(0), deadline));
+                txn -> send((Op.Put) txn.success().getFirst(), deadline));
     return explained(result, put, deadline);
   }
 

@@ -61,7 +61,7 @@ public record ServerUsage(Calls calls, Ticker ticker, Duration requestTimeout) {
         response.getResponses(0).getResponseRange().getKvsList().stream()
             .map(ServerUsage::decode)
             .toList();
-    return new Usage(parts.get(0), parts.subList(1, parts.size()), "exact".equals(reply.get()));
+    return new Usage(parts.getFirst(), parts.subList(1, parts.size()), "exact".equals(reply.get()));
   }
 
   private static Usage.Part decode(MvccPb.KeyValue part) {

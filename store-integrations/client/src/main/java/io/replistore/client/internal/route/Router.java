@@ -128,7 +128,7 @@ public final class Router implements Endpoint.Observer {
         .forEach(target -> reasons.add(target + ": the name cannot be resolved"));
     String reason =
         reasons.isEmpty() ? "no endpoint has responded yet" : String.join("; ", reasons);
-    Throwable cause = failed.isEmpty() ? null : failed.get(0).failure();
+    Throwable cause = failed.isEmpty() ? null : failed.getFirst().failure();
     return failed.stream().anyMatch(one -> one.state() == Endpoint.State.NO_QUORUM)
         ? new NoLeaderException(reason, cause)
         : NoLeaderException.notConnected(reason, cause);

@@ -103,7 +103,7 @@ final class RemoteWatcher implements Watcher {
     int complete = partial.size();
     while (isFragment
         && complete > 0
-        && revisionOf(partial.get(complete - 1)) == revisionOf(partial.get(partial.size() - 1))) {
+        && revisionOf(partial.get(complete - 1)) == revisionOf(partial.getLast())) {
       complete--;
     }
     if (complete == 0) {

@@ -135,7 +135,7 @@ public final class Requests {
           request.compares().isEmpty()
               ? Op.nested(TxnRequest.when())
               : Op.range(
-                  KeyRange.single(request.compares().get(0).range().start()),
+                  KeyRange.single(request.compares().getFirst().range().start()),
                   RangeOptions::countOnly);
       txn.addFailure(op(padding, false));
     }

@@ -182,7 +182,7 @@ public final class ClusterCalls {
     }
     if (!urls.isEmpty()) {
       try {
-        URI url = new URI(urls.get(0));
+        URI url = new URI(urls.getFirst());
         String authority = url.getRawAuthority();
         boolean isPlain = url.getRawPath() == null || url.getRawPath().isEmpty();
         // URI does not parse the host or port of names with an underscore.

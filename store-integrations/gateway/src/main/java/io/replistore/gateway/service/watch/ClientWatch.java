@@ -272,10 +272,10 @@ final class ClientWatch {
       space.close();
       CompletableFuture<Boolean> authorized = authorization.apply(events.revision());
       if (!authorized.isDone() || authorized.isCompletedExceptionally()) {
-        resumeWhen(authorized, events.events().get(0).revision());
+        resumeWhen(authorized, events.events().getFirst().revision());
       } else if (!send(events)) {
         // While the watcher is open: if it is compacted, the client has yet to be notified.
-        Revision first = events.events().get(0).revision();
+        Revision first = events.events().getFirst().revision();
         leave();
         responses.awaitBudget(kept -> follow(new WatchSegment(store, request, first, kept)));
       }

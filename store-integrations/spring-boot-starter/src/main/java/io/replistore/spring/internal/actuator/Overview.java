@@ -88,7 +88,7 @@ final class Overview {
   }
 
   private static Map<String, Object> holder(LockStatus lock, String role) {
-    LockStatus.Contender holder = lock.holders().get(0);
+    LockStatus.Contender holder = lock.holders().getFirst();
     return new Fields()
         .put(role, holder.instance())
         .put("lease", holder.lease().toString())

@@ -113,7 +113,7 @@ final class Parameters {
       throw invalid(
           "several queues are named '" + name + "', so kind must be one of " + names(kinds));
     }
-    return kinds.get(0);
+    return kinds.getFirst();
   }
 
   private static boolean exists(Admin admin, QueueKind kind, String name) {

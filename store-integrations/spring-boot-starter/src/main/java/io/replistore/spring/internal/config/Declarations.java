@@ -115,7 +115,7 @@ final class Declarations {
     } catch (LinkageError | TypeNotPresentException | IllegalStateException e) {
       // The class refers to an optional dependency that is absent.
     } finally {
-      path.remove(path.size() - 1);
+      path.removeLast();
     }
   }
 

@@ -70,8 +70,8 @@ record DeclaredProperty(String name, Bindable<?> target, boolean isAssigned) {
     List<Method> setters = accessors.stream().filter(one -> one.getParameterCount() == 1).toList();
     ResolvableType type =
         setters.isEmpty()
-            ? ResolvableType.forMethodReturnType(accessors.get(0), owner)
-            : ResolvableType.forMethodParameter(setters.get(0), 0, owner);
+            ? ResolvableType.forMethodReturnType(accessors.getFirst(), owner)
+            : ResolvableType.forMethodParameter(setters.getFirst(), 0, owner);
     Field field = ReflectionUtils.findField(owner, name);
     Annotation[] annotations = field == null ? new Annotation[0] : field.getAnnotations();
     return new DeclaredProperty(

@@ -109,7 +109,7 @@ record FallbackSearch(List<Group> groups, int stalls) {
       return refuting(suspects);
     }
     // An old password or address fails like an outage.
-    List<String> blamed = suspects.isEmpty() ? groups.get(groups.size() - 1).selected() : suspects;
+    List<String> blamed = suspects.isEmpty() ? groups.getLast().selected() : suspects;
     return new FallbackSearch(
         groups.stream()
             .map(one -> one.excluding(blamed))
@@ -126,7 +126,7 @@ record FallbackSearch(List<Group> groups, int stalls) {
         union(Stream.concat(refuted.stream().map(Group::suspects), Stream.of(suspects)));
     Set<String> excluded = union(refuted.stream().map(Group::excluded));
     merged.removeAll(excluded);
-    int attempt = refuted.size() == 1 ? refuted.get(0).attempt() + 1 : 0;
+    int attempt = refuted.size() == 1 ? refuted.getFirst().attempt() + 1 : 0;
     Group next = new Group(List.copyOf(merged), attempt, List.copyOf(excluded));
     List<Group> remaining = new ArrayList<>(groups);
     remaining.removeAll(refuted);

@@ -113,7 +113,7 @@ final class KeyMatches {
               .filter(matches::containsKey)
               .findFirst()
               .or(() -> lookup.find(property))
-              .orElse(same.get(same.size() - 1).name());
+              .orElse(same.getLast().name());
       for (Entry entry : same) {
         String name = entry.name();
         matches.putIfAbsent(
@@ -135,17 +135,17 @@ final class KeyMatches {
   /** The name that a reader of an undeclared property uses, by Spring's conventions. */
   private static String lookedUp(List<Entry> same) {
     List<String> names = same.stream().map(entry -> entry.property().strip()).toList();
-    if (!RELAXED.matcher(names.get(0)).matches()) {
-      return names.get(0);
+    if (!RELAXED.matcher(names.getFirst()).matches()) {
+      return names.getFirst();
     }
     return names.stream()
         .filter(ConfigurationPropertyName::isValid)
         .findFirst()
         .orElseGet(() ->
             StoredInputs.relaxed(
-                    names.get(0).contains("[")
-                        ? names.get(0)
-                        : DataObjectPropertyName.toDashedForm(names.get(0)))
+                    names.getFirst().contains("[")
+                        ? names.getFirst()
+                        : DataObjectPropertyName.toDashedForm(names.getFirst()))
                 .toString());
   }
 }

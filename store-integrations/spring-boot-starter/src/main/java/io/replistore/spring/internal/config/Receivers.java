@@ -87,7 +87,7 @@ final class Receivers {
               .toList();
     }
     return owners.size() == 1 && !SHARED_CODE.matcher(frame.getClassName()).matches()
-        ? Optional.of(owners.get(0))
+        ? Optional.of(owners.getFirst())
         : Optional.empty();
   }
 

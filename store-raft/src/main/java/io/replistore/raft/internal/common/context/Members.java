@@ -180,7 +180,7 @@ public final class Members {
 
   public boolean isAlone() {
     List<MemberEntry> all = current().members();
-    return all.size() == 1 && all.get(0).id().equals(self);
+    return all.size() == 1 && all.getFirst().id().equals(self);
   }
 
   /** Whether the configuration lists this member as one of several initial members. */

@@ -33,7 +33,7 @@ record LatePolls(List<Long> roundTrips, List<Long> times) {
     boolean isLate =
         followsFailure
             || roundTrips.stream().anyMatch(earlier -> tookNanos - earlier >= LATE_NANOS);
-    boolean isNew = times.isEmpty() || now - times.get(times.size() - 1) >= SPACING_NANOS;
+    boolean isNew = times.isEmpty() || now - times.getLast() >= SPACING_NANOS;
     return new LatePolls(
         Stream.concat(Stream.of(tookNanos), roundTrips.stream()).limit(ROUND_TRIPS).toList(),
         isLate && isNew ? Stream.concat(recent(now), Stream.of(now)).toList() : times);

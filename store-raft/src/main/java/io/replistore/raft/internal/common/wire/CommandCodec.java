@@ -164,7 +164,7 @@ public final class CommandCodec {
    */
   public static byte[] join(List<byte[]> commands, OptionalLong timeNanos) {
     if (commands.size() == 1 && timeNanos.isEmpty()) {
-      return commands.get(0);
+      return commands.getFirst();
     }
     HessianWriter out = new HessianWriter(24).putInt(FORMAT);
     timeNanos.ifPresent(nanos -> out.putInt(TIMED).putLong(nanos));

@@ -121,7 +121,7 @@ public final class Resignation {
    * entries. An election needs neither, but only helps if another member can win it.
    */
   private void resign(JRaftNode running, long term, List<Successor> fitter, boolean isRetry) {
-    Successor best = fitter.get(0);
+    Successor best = fitter.getFirst();
     boolean canAnotherWin =
         best.entriesMissing() == 0 || fitter.size() > context.members().voters().size() / 2;
     boolean isTransferring =

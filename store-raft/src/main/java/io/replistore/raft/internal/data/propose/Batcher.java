@@ -306,7 +306,7 @@ public final class Batcher<T extends Batcher.Item<T>> {
   @GuardedBy("waiting")
   private void removeCompleted() {
     openBatches.removeIf(inFlight -> inFlight.isComplete);
-    if (!openBatches.isEmpty() && openBatches.get(0).isLost()) {
+    if (!openBatches.isEmpty() && openBatches.getFirst().isLost()) {
       openBatches.remove(0);
       // The dropped batch may never have been dispatched. Only the newest batch can be in that
       // state.
@@ -336,7 +336,7 @@ public final class Batcher<T extends Batcher.Item<T>> {
     for (T item = waiting.peek(); item != null; item = waiting.peek()) {
       bytes += item.length();
       boolean fits = batch.size() < COUNT_MAX && bytes <= BYTES_MAX;
-      if (!batch.isEmpty() && !(fits && item.goesWith(batch.get(0)))) {
+      if (!batch.isEmpty() && !(fits && item.goesWith(batch.getFirst()))) {
         break;
       }
       batch.add(waiting.remove());

@@ -149,7 +149,7 @@ final class ForwardQueue {
   }
 
   private void send(List<Forwarded> batch, Batcher.InFlightBatch inFlight) {
-    MemberId leader = batch.get(0).leader;
+    MemberId leader = batch.getFirst().leader;
     long sentAt = timing.ticker().nanos();
     CompletableFuture<RpcCodec.Response> call = call(batch);
     LocalOutcomes local =
@@ -201,7 +201,7 @@ final class ForwardQueue {
 
   /** Each command has its own deadline locally; the leader gets the latest deadline. */
   private CompletableFuture<RpcCodec.Response> call(List<Forwarded> batch) {
-    Forwarded first = batch.get(0);
+    Forwarded first = batch.getFirst();
     PeerCalls.Target leader = PeerCalls.Target.member(first.leader);
     if (batch.size() == 1) {
       return calls.send(leader, PeerCall.PROPOSE, first.command, first.deadline.left());
@@ -215,7 +215,7 @@ final class ForwardQueue {
   private static CompletableFuture<?> reported(
       List<Forwarded> batch, RpcCodec.@Nullable Response response, @Nullable Throwable error) {
     if (batch.size() == 1) {
-      return batch.get(0).listener.onResponse(response, error);
+      return batch.getFirst().listener.onResponse(response, error);
     }
     if (!(response instanceof RpcCodec.Response.Done done)) {
       // Applies to every command, because the leader validates all commands before proposing the

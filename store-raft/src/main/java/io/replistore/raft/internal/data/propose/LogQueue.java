@@ -91,7 +91,7 @@ final class LogQueue {
   }
 
   private void propose(List<Waiting> batch, Batcher.InFlightBatch inFlight) {
-    long term = batch.get(0).term;
+    long term = batch.getFirst().term;
     List<byte[]> commands = new ArrayList<>(batch.size());
     int callers = 0;
     boolean setsDeadlines = false;
@@ -155,11 +155,11 @@ final class LogQueue {
     public boolean onAppliedInline(List<Outcome> outcomes) {
       boolean isAlone =
           !commands.isEmpty()
-              && commands.get(0).listener.isQuick(outcomes.get(0))
+              && commands.getFirst().listener.isQuick(outcomes.getFirst())
               && inFlight.endIfAlone();
       if (isAlone) {
         time.onApplied();
-        notifyListeners(listener -> listener.onApplied(outcomes.get(0)));
+        notifyListeners(listener -> listener.onApplied(outcomes.getFirst()));
       }
       return isAlone;
     }

@@ -98,7 +98,7 @@ final class CommitMarkFile implements CommitMarks.Storage {
   }
 
   private static long lastIndex(List<AppliedEntry> marks) {
-    return marks.isEmpty() ? 0 : marks.get(marks.size() - 1).index();
+    return marks.isEmpty() ? 0 : marks.getLast().index();
   }
 
   private List<AppliedEntry> decode(ByteBuffer in) {

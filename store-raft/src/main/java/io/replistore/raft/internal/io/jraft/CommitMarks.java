@@ -67,12 +67,12 @@ public final class CommitMarks {
 
   /** Notes a committed entry that is about to be applied. */
   public void add(long index, long term) {
-    AppliedEntry last = marks.isEmpty() ? null : marks.get(marks.size() - 1);
+    AppliedEntry last = marks.isEmpty() ? null : marks.getLast();
     if (last != null && index <= last.index()) {
       return; // A crash during the replay must not lose the marks of later entries.
     }
     if (last != null && last.term() == term) {
-      marks.remove(marks.size() - 1);
+      marks.removeLast();
     } else if (marks.size() == COUNT_MAX) {
       marks.remove(0);
     }

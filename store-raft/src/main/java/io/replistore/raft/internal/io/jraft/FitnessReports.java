@@ -103,7 +103,7 @@ public final class FitnessReports {
     if (found.isEmpty()) {
       delays.remove(member);
     } else {
-      delays.put(member, Math.max(0, found.get(0)));
+      delays.put(member, Math.max(0, found.getFirst()));
     }
     for (ByteString name : fields.getField(STRANDED_FIELD).getLengthDelimitedList()) {
       onPreVoteRequest(MemberId.of(name.toStringUtf8()));

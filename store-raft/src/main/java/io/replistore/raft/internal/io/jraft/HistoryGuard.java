@@ -154,7 +154,7 @@ public final class HistoryGuard {
     checkTerm(LEADERS_LOG, index, request.getPrevLogTerm(), own, committed);
     List<Long> previous = request.getUnknownFields().getField(PREVIOUS_CHECKSUM).getFixed64List();
     if (!previous.isEmpty()) {
-      checkContent(index, request.getPrevLogTerm(), previous.get(0), own);
+      checkContent(index, request.getPrevLogTerm(), previous.getFirst(), own);
     }
     long last = log.getLastLogIndex();
     for (EntryMeta entry : request.getEntriesList()) {

@@ -80,6 +80,6 @@ final class PairRead {
 
   private static long termIn(Message message) {
     List<Long> terms = message.getUnknownFields().getField(TERM).getVarintList();
-    return terms.isEmpty() ? NO_TERM : terms.get(0);
+    return terms.isEmpty() ? NO_TERM : terms.getFirst();
   }
 }

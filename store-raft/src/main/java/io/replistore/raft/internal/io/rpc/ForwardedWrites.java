@@ -38,7 +38,7 @@ public record ForwardedWrites(
   }
 
   public CompletableFuture<Outcome> propose(byte[] command, Sender sender) {
-    return proposeAdmitted(List.of(command), sender).get(0);
+    return proposeAdmitted(List.of(command), sender).getFirst();
   }
 
   public CompletableFuture<List<byte[]>> proposeAll(List<byte[]> commands, Sender sender) {

@@ -28,7 +28,7 @@ record NextRun(
     }
 
     Instant latest() {
-      return dueTimes.get(dueTimes.size() - 1);
+      return dueTimes.getLast();
     }
   }
 

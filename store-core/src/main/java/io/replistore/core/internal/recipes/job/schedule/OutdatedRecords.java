@@ -79,7 +79,7 @@ final class OutdatedRecords {
       if (listsFailures(origin, job, stored)) {
         return true;
       }
-      Hold hold = outdated.get(0).hold();
+      Hold hold = outdated.getFirst().hold();
       for (KeyValue key : List.copyOf(stored.values())) {
         if (JobKeys.isRecord(key.key().utf8()) && isOlder(key, origin)) {
           isDone &= delete(hold, key);

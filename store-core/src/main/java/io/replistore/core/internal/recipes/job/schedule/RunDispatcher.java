@@ -170,7 +170,7 @@ final class RunDispatcher {
           "this instance waited for the store, was paused or busy, or its clock was set");
       partition.dispatched();
     });
-    Instant first = due.get(0).plan().due();
+    Instant first = due.getFirst().plan().due();
     Duration period = Times.bounded(Duration.between(first, cadence.following(first, first)));
     // Slightly less, or the timer's lateness would add up over runs that always overlap.
     overlapFromNanos = begun + period.minus(period.dividedBy(10)).toNanos();

@@ -65,7 +65,7 @@ final class CacheFillingCursor implements EntryCursor {
   }
 
   private void reportPassed() {
-    Bytes last = passed.get(passed.size() - 1).key();
+    Bytes last = passed.getLast().key();
     report(
         direction == Direction.ASCENDING
             ? Bounds.between(rest.start(), Bounds.after(last))

@@ -97,7 +97,7 @@ public final class OutcomeTable {
     if (unwritten.isEmpty()) {
       return;
     }
-    long last = unwritten.get(unwritten.size() - 1).index();
+    long last = unwritten.getLast().index();
     Long before = records.peekLast();
     if (before != null && before == last) {
       // An entry with several commands is committed in parts: one record holds all its outcomes.

@@ -60,7 +60,7 @@ final class IndexTrie {
         effort.seek();
         // No position equals end: only a child of at most 16 versions ends at a complete one.
         descending.seek(end);
-        large.add(node(read.get(0), descending.key()));
+        large.add(node(read.getFirst(), descending.key()));
         next = versions.next();
       }
     }

@@ -24,7 +24,7 @@ final class Checkpoints {
       retries.run(() -> attempt(db, target, failures));
     } catch (IOException e) {
       // Later attempts fail to delete the staging directory, which would hide the cause.
-      throw failures.get(0);
+      throw failures.getFirst();
     }
   }
 

@@ -63,7 +63,7 @@ public final class RecordFiles {
         }
         if (!damaged.isEmpty()) {
           throw new CorruptionException(
-              "the storage is corrupt: the record at byte " + damaged.get(0) + " of " + file);
+              "the storage is corrupt: the record at byte " + damaged.getFirst() + " of " + file);
         }
       }
     } catch (IOException e) {

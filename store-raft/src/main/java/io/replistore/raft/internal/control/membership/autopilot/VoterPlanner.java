@@ -179,7 +179,7 @@ public final class VoterPlanner {
     Known last =
         first(lastFirst, one -> !one.isEligible())
             .or(() -> first(lastFirst, one -> !one.isSteadyFor(now.pause())))
-            .orElseGet(() -> lastFirst.get(0));
+            .orElseGet(() -> lastFirst.getFirst());
     return AutopilotAction.of(new Demote(last.id()), "there are enough other voters");
   }
 
@@ -283,7 +283,7 @@ public final class VoterPlanner {
     if (now.newcomers().isEmpty()) {
       return Optional.empty();
     }
-    Newcomer newcomer = now.newcomers().get(0);
+    Newcomer newcomer = now.newcomers().getFirst();
     if (learners.size() >= now.learnersMax()) {
       String reason = "it is unreachable, and " + newcomer.id() + " needs its slot";
       return forgetSilent(learners, now.pause(), reason)

@@ -109,7 +109,7 @@ final class Dialer {
                     Pipelines.configure(channel);
                   }
                 })
-            .connect(addresses.get(0))
+            .connect(addresses.getFirst())
             .addListener(
                 (ChannelFuture connected) -> onDialed(connected, addresses, engine, attempt));
   }
