@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
-import org.yaml.snakeyaml.DumperOptions.FlowStyle;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.NodeTuple;
@@ -141,16 +140,13 @@ final class ConfigFile {
   private String joined(SequenceNode list) {
     StringJoiner items = new StringJoiner(",");
     for (Node item : list.getValue()) {
-      items.add(itemOf(list, item));
+      items.add(itemOf(item));
     }
     return items.toString();
   }
 
-  /** As in 0.2.0, {@code [null]} is that word, and an item that is indented too far is an item. */
-  private String itemOf(SequenceNode list, Node item) {
-    if (list.getFlowStyle() == FlowStyle.FLOW && item instanceof ScalarNode word && isEmpty(word)) {
-      return expand(word);
-    }
+  /** YAML would silently append an item that is indented too far to the previous one. */
+  private String itemOf(Node item) {
     boolean isFolded = item.getStartMark().getLine() != item.getEndMark().getLine();
     return isFolded ? textOf(item).replace(" - ", ",") : textOf(item);
   }

@@ -52,7 +52,7 @@ final class YamlFile {
       return parse(text);
     } catch (YAMLException e) {
       try {
-        return parse(YamlLeniency.repair(text));
+        return parse(YamlLeniency.joinDocuments(text));
       } catch (YAMLException stillInvalid) {
         throw invalid(e, text);
       }

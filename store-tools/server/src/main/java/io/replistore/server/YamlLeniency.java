@@ -4,30 +4,22 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/**
- * Rewrites what release 0.2.0 accepted beyond YAML, so that its configuration files keep their
- * meaning. Every line keeps its number.
- */
+/** The two ways in which a configuration file differs from YAML. Every line keeps its number. */
 final class YamlLeniency {
   private static final Pattern JSON = Pattern.compile("(?:\\s|---|#.*+)*+\\{");
 
   private static final Pattern ANCHOR = Pattern.compile("(?m)^[^#\\n]*[-:,\\[{][ \\t]+&\\w");
 
-  private static final Pattern NO_CONTENT = Pattern.compile("(?:---)?\\s*+(?:#.*)?");
+  private static final Pattern DOCUMENT_START = Pattern.compile("(?m)^---[ \\t]*(?:#.*)?$");
 
   /** A setting or a list item whose value ends in the same line. */
   private static final Pattern ENTRY =
       Pattern.compile(
-          "(?<indent> *+)(?:(?<name>[\"']?[\\w-]++[\"']?)\\s*+:|-)(?=\\s|$)\\s*+"
+          " *+(?:[\"']?[\\w-]++[\"']?\\s*+:|-)(?=\\s|$)\\s*+"
               + "(?<value>\"(?:[^\"\\\\]|\\\\.)*+\"|'(?:[^']|'')*+'|(?:(?<!\\s)#|[^#])*+)"
               + "\\s*+(?:#.*)?");
 
   private static final Pattern ESCAPE = Pattern.compile("(\\\\[\\\\\"])|\\\\");
-
-  private static final Pattern EMPTY = Pattern.compile("|''|\"\"|~|(?i:null)|\\[]|\\{}");
-
-  /** A value that YAML reads as 0.2.0 did, or that 0.2.0 rejected. */
-  private static final Pattern UNCHANGED = Pattern.compile("[\"'|>&*!%@`{\\[].*");
 
   private YamlLeniency() {}
 
@@ -49,40 +41,10 @@ final class YamlLeniency {
     return ESCAPE.matcher(line).replaceAll(escape -> escape.group(1) == null ? "$0$0" : "$0");
   }
 
-  /**
-   * For a text that is not YAML: evens out indentation and tabs, joins the documents, and quotes
-   * the values. That would turn aliases into text, so a file with anchors, which 0.2.0 rejected, is
-   * left unchanged.
-   */
-  static String repair(String text) {
-    if (JSON.matcher(text).lookingAt() || ANCHOR.matcher(text).find()) {
-      return text;
-    }
-    return text.lines().map(YamlLeniency::repaired).collect(Collectors.joining("\n"));
-  }
-
-  private static String repaired(String line) {
-    if (NO_CONTENT.matcher(line).matches()) {
-      return "";
-    }
-    Matcher entry = ENTRY.matcher(line);
-    if (!entry.matches()) {
-      return line.contains(": ") ? line : line.replace('\t', ' '); // such as the rest of a list
-    }
-    String value = quoted(entry.group("value").strip());
-    if (entry.group("name") == null) {
-      return "  - " + value;
-    }
-    return (entry.group("indent").isEmpty() ? "" : "  ") + entry.group("name") + ": " + value;
-  }
-
-  private static String quoted(String value) {
-    if (EMPTY.matcher(value).matches()) {
-      return ""; // List items may follow.
-    }
-    if (value.startsWith("[") && value.endsWith("]")) {
-      return "'" + value.substring(1, value.length() - 1).replaceAll("[\"']", "") + "'";
-    }
-    return UNCHANGED.matcher(value).matches() ? value : "'" + value.replace("'", "''") + "'";
+  /** Joins the documents, unless the text is JSON or has anchors, whose scope is one document. */
+  static String joinDocuments(String text) {
+    return JSON.matcher(text).lookingAt() || ANCHOR.matcher(text).find()
+        ? text
+        : DOCUMENT_START.matcher(text).replaceAll("");
   }
 }
