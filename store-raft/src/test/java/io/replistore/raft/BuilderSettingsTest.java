@@ -84,12 +84,22 @@ class BuilderSettingsTest {
             "127.0.0.1",
             "REPLISTORE_PEERS_PORT_1_TCP_PORT",
             "1",
+            "REPLISTORE_TLS_SERVICE_HOST",
+            "127.0.0.1",
+            "REPLISTORE_TLS_SERVICE_PORT_PEER",
+            "1",
             "REPLISTORE_VERSION",
             "1");
 
     assertThat(read("", others)).hasToString(read("").toString());
     assertThatThrownBy(() -> read("", Map.of("REPLISTORE_VOTER", "3")))
         .hasMessageContaining("did you mean replistore.voters?");
+  }
+
+  @Test
+  void variable_unknownInTheTlsSection_isRejected() {
+    assertThatThrownBy(() -> read("", Map.of("REPLISTORE_TLS_AUTHORITIES", "ca.pem")))
+        .hasMessageContainingAll("REPLISTORE_TLS_AUTHORITIES", "is not a known property");
   }
 
   @ParameterizedTest

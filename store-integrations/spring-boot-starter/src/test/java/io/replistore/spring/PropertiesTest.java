@@ -370,6 +370,13 @@ class PropertiesTest {
   }
 
   @Test
+  void variable_unknownInTheTlsSection_isRejected() {
+    variables(Map.of("REPLISTORE_TLS_AUTHORITIES", "ca.pem"));
+
+    assertThat(failure().reason()).contains("is not a known property");
+  }
+
+  @Test
   void unknownProperty_secret_isNotShown() {
     set("tls.password", "hunter2");
 

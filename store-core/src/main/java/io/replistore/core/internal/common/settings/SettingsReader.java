@@ -208,8 +208,13 @@ public final class SettingsReader {
     }
     String reason = row.map(this::whyUnread).orElseGet(() -> Typos.reason(name, closest));
     boolean isItem = row.filter(option -> known.containsKey(option.property())).isPresent();
+    boolean isOfTls = row.isEmpty() && !text.isEmpty() && Typos.isOfTls(name);
     Typos.judge(
-        name, closest, reason, isShared && !isItem, !text.isEmpty() && !set.contains(closest));
+        name,
+        closest,
+        reason,
+        isShared && !isItem && !isOfTls,
+        !text.isEmpty() && !set.contains(closest));
   }
 
   /** Whether {@code name} is the option, an item of its list, or in its section. */

@@ -5,6 +5,7 @@ import io.replistore.api.internal.MessageText;
 import io.replistore.api.internal.Names;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,6 +20,11 @@ public final class Typos {
 
   /** The largest edit distance at which a property is suggested. */
   private static final int SUGGESTION_DISTANCE = 3;
+
+  /** Except the variables that Kubernetes injects for a service such as replistore-tls. */
+  private static final Pattern OF_TLS =
+      Pattern.compile(
+          "(?i)replistore([._](client|gateway))?[._]tls[._](?!service[._]|port([._]|$))");
 
   private Typos() {}
 
@@ -42,6 +48,14 @@ public final class Typos {
       throw new InvalidConfigException(name, HIDDEN, reason);
     }
     log.warn("ignoring {}, which {}", name, reason);
+  }
+
+  /**
+   * Whether {@code name} is in a TLS section, where no unknown name may be ignored: a connection
+   * could trust the wrong CA, or be plaintext.
+   */
+  public static boolean isOfTls(String name) {
+    return OF_TLS.matcher(name).lookingAt();
   }
 
   public static String reason(String name, String closest) {

@@ -71,13 +71,18 @@ record UnknownProperties(Map<String, Class<?>> known, Set<String> set) {
     if (isVariable && Names.distance(closest, spelling) == 0 && set.contains(closest)) {
       return; // REPLISTORE_DATA_DIRECTORY is listed as replistore.data.directory.
     }
+    boolean isOfTls =
+        !isOfOtherMode
+            && !value.isBlank()
+            && Names.distance(closest, spelling) > 0
+            && Typos.isOfTls(spelling);
     Typos.judge(
         spelling,
         closest,
         isOfOtherMode
             ? "needs replistore.mode=client; set that, or remove the property"
             : Typos.reason(spelling, closest),
-        isShared(source),
+        isShared(source) && !isOfTls,
         !value.isBlank() && !set.contains(closest) && !Options.isLenient(closest));
   }
 
