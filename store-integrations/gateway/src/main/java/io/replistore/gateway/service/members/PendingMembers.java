@@ -7,6 +7,7 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.MemberExistsException;
 import io.replistore.api.error.MemberNotFoundException;
 import io.replistore.api.error.NotLearnerException;
+import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.internal.ClusterExtensions;
 import io.replistore.gateway.service.flow.DelayedExecutor;
@@ -61,7 +62,12 @@ public final class PendingMembers {
 
   /** Rejects a client that is restricted to a view, and so cannot act for the member either. */
   private static void requireUnrestricted(Cluster cluster) {
-    ClusterExtensions.of(cluster).setAttribute(ATTRIBUTE, "");
+    if (!(cluster instanceof ClusterExtensions own)) {
+      // A wrapper may hide a view, and could not announce the member to other gateways.
+      throw new NotPermittedException(
+          "member add", "client or custom store wrapper; serve the member's own cluster()");
+    }
+    own.setAttribute(ATTRIBUTE, "");
   }
 
   private static void requireFree(String address, Cluster cluster) {
