@@ -34,6 +34,10 @@ void main(String[] args) throws IOException {
   intended.stream()
       .filter(each -> errors.stream().noneMatch(each::matches))
       .forEach(each -> problems.add("no error matches " + each));
+  String note = Files.readString(newestNote());
+  intended.stream()
+      .filter(each -> !note.contains(each.upgradeStep()))
+      .forEach(each -> problems.add("the release note lacks the step of " + each));
 
   problems.forEach(IO::println);
   IO.println("%d sources, %d errors".formatted(documented.size(), errors.size()));
@@ -100,6 +104,17 @@ List<Diagnostic<? extends JavaFileObject>> compile(
         .call();
   }
   return found.getDiagnostics();
+}
+
+/** The changelog lists the newest note first. */
+Path newestNote() throws IOException {
+  Pattern link = Pattern.compile("docs/releases/[\\d.]+md");
+  return Path.of(
+      link.matcher(Files.readString(Path.of("CHANGELOG.md")))
+          .results()
+          .findFirst()
+          .orElseThrow()
+          .group());
 }
 
 List<Break> intendedBreaks() throws IOException {

@@ -33,6 +33,9 @@ has_text() { grep -rqF --include='*.java' "$2" "$1/src"; }
 
 has_integration_tests() { [ -n "$(find "$1/src/test" -name '*IT.java')" ]; }
 
+# has_outside_tests MODULE: whether the profile `outside` may add tests that have no tag.
+has_outside_tests() { has_integration_tests "$1" || [ -d "$1/src/browser" ]; }
+
 # modules_with TEXT: prints the modules whose tests contain that text.
 modules_with() {
   local module

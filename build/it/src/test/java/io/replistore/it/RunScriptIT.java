@@ -37,7 +37,7 @@ class RunScriptIT {
     repository.write("build/releases.txt", "0.1.0 abcdef0\n");
     repository.write(
         "README.md",
-        "```sh\n./mvnw -pl core demo # first\n./mvnw -pl core verify\n```\n```sh\nfalse\n```\n");
+        "```sh\n./mvnw -pl core demo # first\n./mvnw -pl core verify && ./mvnw -pl tools/cli verify\n```\n```sh\nfalse\n```\n");
     for (String module : new String[] {"core", "tools/cli"}) {
       repository.write(module + "/pom.xml", "");
       repository.write(module + "/src/test/PutTest.java", "@Tag(\"stress\")");
@@ -49,7 +49,7 @@ class RunScriptIT {
     assertThat(repository.run(".ci/run"))
         .contains("core is done", "tools/cli is done", "default: passed")
         .containsPattern("\\d+ +- +io.PutTest")
-        .endsWith("3 passed, 0 failed\nexit 0");
+        .endsWith("4 passed, 0 failed\nexit 0");
   }
 
   @Test
