@@ -17,7 +17,7 @@ final class ScopedWork {
       Function<? super H, ? extends CompletionStage<T>> work,
       Function<H, CompletableFuture<Void>> release) {
     CompletableFuture<T> result = new CompletableFuture<>();
-    CompletableFuture<?> unused =
+    var _ =
         request.whenComplete((held, failure) -> {
           if (failure != null) {
             result.completeExceptionally(failure);
@@ -30,7 +30,7 @@ final class ScopedWork {
                   .thenCompose(released -> done)
                   .whenComplete((value, failed) -> complete(result, value, failed));
         });
-    unused = result.whenComplete((value, failure) -> request.cancel(false));
+    var _ = result.whenComplete((value, failure) -> request.cancel(false));
     return result;
   }
 

@@ -58,12 +58,12 @@ final class ConfigWorkload extends RecipeWorkload {
     ConfigView<Integer> view =
         own(store, store.coordination().config(PREFIX, ConfigWorkload::readShare));
     Revision[] last = {Revision.ZERO};
-    var unused =
+    var _ =
         view.addListener(now -> {
           check(!now.revision().isBefore(last[0]), now + " follows " + last[0]);
           last[0] = now.revision();
         });
-    unused = view.addListener(version -> defect.accept(store));
+    var _ = view.addListener(version -> defect.accept(store));
     views.put(store, view);
     repeat(
         5_000,

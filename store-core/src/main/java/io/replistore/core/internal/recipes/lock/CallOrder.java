@@ -112,8 +112,8 @@ record CallOrder(SessionSource sessions, CallOrder.Lines lines) {
     CompletableFuture<R> sent = turn.thenCompose(due -> ready).thenCompose(send);
 
     lines.add(key, new Call(share, ready, turn, sent));
-    CompletableFuture<?> unused = sent.whenComplete((value, failure) -> lines.advance(key));
-    unused =
+    var _ = sent.whenComplete((value, failure) -> lines.advance(key));
+    var _ =
         ready.whenComplete((value, failure) -> {
           lines.advance(key);
           if (failure != null) {

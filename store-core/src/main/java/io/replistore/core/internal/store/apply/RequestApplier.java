@@ -74,8 +74,9 @@ final class RequestApplier extends TxnRunner {
 
   @Override
   void checkChange(Op op) {
-    if (op instanceof Op.Put put) {
-      checkPut(put, writer.latest(put.key()));
+    switch (op) {
+      case Op.Put put -> checkPut(put, writer.latest(put.key()));
+      case Op.Delete _, Op.Range _, Op.Nested _ -> {}
     }
   }
 

@@ -14,6 +14,7 @@ import io.replistore.core.internal.store.mvcc.read.RangeReader;
 import io.replistore.core.internal.store.mvcc.read.ResponseSize;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -94,13 +95,12 @@ public class TxnRunner {
   final TxnResult execute(Path path) {
     List<OpResult> results = new ArrayList<>();
     for (Step step : path.steps()) {
-      if (step.nested() != null) {
-        results.add(execute(step.nested()));
-      } else if (step.op() instanceof Op.Range range) {
-        results.add(range(range));
-      } else {
-        results.add(change(step.op()));
-      }
+      results.add(
+          switch (step.op()) {
+            case Op.Nested _ -> execute(Objects.requireNonNull(step.nested()));
+            case Op.Range range -> range(range);
+            case Op.Put _, Op.Delete _ -> change(step.op());
+          });
     }
     return new TxnResult(header(), path.succeeded(), results);
   }

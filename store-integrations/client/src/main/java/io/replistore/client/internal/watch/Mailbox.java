@@ -158,9 +158,12 @@ final class Mailbox {
         log.warn("a watch listener threw an exception; closing its watcher", e);
         end(new WatchSignal.Closed(e));
       }
-      if (signal instanceof WatchSignal.Closed || signal instanceof WatchSignal.Compacted) {
-        onEnded.run();
-        isEnded = true;
+      switch (signal) {
+        case WatchSignal.Closed _, WatchSignal.Compacted _ -> {
+          onEnded.run();
+          isEnded = true;
+        }
+        case WatchSignal.Events _, WatchSignal.Progress _ -> {}
       }
     }
     turn.signal();

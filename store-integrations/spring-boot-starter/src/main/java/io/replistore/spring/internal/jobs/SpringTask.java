@@ -77,7 +77,7 @@ record SpringTask(TaskScheduler scheduler, Runnable runnable, Class<?> type, Met
       Consumer<Optional<Throwable>> onReady) {
     CompletableFuture<Optional<Throwable>> ready = new CompletableFuture<>();
     CompletableFuture<Void> failed = new CompletableFuture<>();
-    CompletableFuture<?> unused = ready.thenAccept(onReady);
+    var _ = ready.thenAccept(onReady);
     AtomicBoolean hasRun = new AtomicBoolean();
     Runnable once =
         inPlaceOfTask(() -> {
@@ -95,7 +95,7 @@ record SpringTask(TaskScheduler scheduler, Runnable runnable, Class<?> type, Met
     if (isFixedDelay) {
       // With virtual threads, only tasks of this kind share one thread, and exclude each other.
       Future<?> periodic = scheduler.scheduleWithFixedDelay(once, Duration.ofMillis(20));
-      unused = ready.thenRun(() -> periodic.cancel(false));
+      var _ = ready.thenRun(() -> periodic.cancel(false));
       task = periodic;
     } else {
       task =
@@ -109,7 +109,7 @@ record SpringTask(TaskScheduler scheduler, Runnable runnable, Class<?> type, Met
                 return null;
               });
     }
-    unused =
+    var _ =
         failed.thenRunAsync(
             () -> ready.complete(Optional.ofNullable(task).flatMap(SpringTask::awaitFailure)),
             blocking);

@@ -45,7 +45,11 @@ final class LocalOutcomes {
     @Override
     public void onApplied(Outcome applied) {
       // Any other outcome belongs to one copy of the command, which may be an earlier attempt.
-      boolean isFinal = applied instanceof Outcome.Done || applied instanceof Outcome.Rejected;
+      boolean isFinal =
+          switch (applied) {
+            case Outcome.Done _, Outcome.Rejected _ -> true;
+            case Outcome.ResponseLost _, Outcome.Forgotten _ -> false;
+          };
       if (isFinal && outcome == null) {
         outcome = applied;
         if (++appliedCount == slots.size()) {

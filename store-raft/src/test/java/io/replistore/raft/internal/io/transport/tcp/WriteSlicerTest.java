@@ -69,8 +69,8 @@ class WriteSlicerTest {
   @Test
   void write_shortFramesBehindACompositeFrame_doNotMakeItGrow() {
     ByteBuf frame = Unpooled.wrappedBuffer(new byte[1], new byte[SLICE_BYTES]).retain();
-    Future<Void> unused = channel.pipeline().write(frame);
-    unused = write("short");
+    var _ = channel.pipeline().write(frame);
+    var _ = write("short");
 
     channel.runScheduledPendingTasks();
 
@@ -80,11 +80,11 @@ class WriteSlicerTest {
   @Test
   void write_smallFrames_passAtOnceUpToOneSlicePerFlush() {
     String half = "x".repeat(SLICE_BYTES / 2);
-    Future<Void> unused = write(half);
+    var _ = write(half);
     channel.pipeline().flush();
 
     for (int i = 0; i < 3; i++) {
-      unused = write(half);
+      var _ = write(half);
     }
 
     assertThat(encrypted).hasSize(3);
