@@ -50,7 +50,8 @@ class ReportingLogStorage extends RocksDBLogStorage {
 
   @Override
   protected BlockBasedTableConfig adjustTableFormat(BlockBasedTableConfig config) {
-    return TableFormat.pin(config);
+    TableFormat.pin(config::setFormatVersion, threshold -> config.setUniformCvThreshold(threshold));
+    return config;
   }
 
   /** Called once RocksDB can safely read the files, and before opening changes them. */

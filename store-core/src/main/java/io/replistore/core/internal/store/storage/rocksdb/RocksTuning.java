@@ -162,7 +162,9 @@ final class RocksTuning {
             new LRUCache(
                 options.blockCacheBytes(), CACHE_SHARD_BITS, false, CACHE_HIGH_PRIORITY_RATIO));
     Filter filter = handles.own(new BloomFilter(BLOOM_BITS_PER_KEY));
-    return TableFormat.pin(new BlockBasedTableConfig())
+    BlockBasedTableConfig config = new BlockBasedTableConfig();
+    TableFormat.pin(config::setFormatVersion, threshold -> config.setUniformCvThreshold(threshold));
+    return config
         .setBlockSize(BLOCK_BYTES)
         .setBlockCache(cache)
         .setFilterPolicy(filter)

@@ -1,6 +1,7 @@
 package io.replistore.core.internal.store.storage.rocksdb;
 
-import org.rocksdb.BlockBasedTableConfig;
+import java.util.function.DoubleConsumer;
+import java.util.function.IntConsumer;
 
 /**
  * The format of every table file that a member keeps or sends, including the Raft log's. It is
@@ -15,13 +16,14 @@ public final class TableFormat {
 
   private TableFormat() {}
 
-  /** Sets the format in {@code config}, and returns {@code config}. */
-  public static BlockBasedTableConfig pin(BlockBasedTableConfig config) {
+  /** Passes the format to the setters of a table's configuration. */
+  public static void pin(IntConsumer formatVersion, DoubleConsumer uniformCvThreshold) {
+    formatVersion.accept(VERSION);
     try {
-      config.setUniformCvThreshold(NEVER_UNIFORM);
+      uniformCvThreshold.accept(NEVER_UNIFORM);
     } catch (NoSuchMethodError _) {
-      // The application has chosen a RocksDB that predates the mark.
+      // The application has chosen a RocksDB that predates the mark. Callers pass a lambda, because
+      // a method reference would fail to link before this call.
     }
-    return config.setFormatVersion(VERSION);
   }
 }
