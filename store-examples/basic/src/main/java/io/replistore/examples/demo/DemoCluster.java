@@ -90,6 +90,7 @@ final class DemoCluster implements AutoCloseable {
   }
 
   /** The open members except {@code other}. */
+  @SuppressWarnings("ReferenceEquality")
   List<ReplicatedStore> allBut(ReplicatedStore other) {
     return all().stream().filter(member -> member != other).toList();
   }

@@ -77,11 +77,12 @@ public final class Authorizer {
         });
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private <A> CompletableFuture<A> whenAdmitted(
       Message request, Caller caller, Permit permit, Supplier<CompletableFuture<A>> action) {
     try {
       CompletableFuture<Boolean> admitted = admit(request, caller, permit);
-      if (Permit.GRANTED.equals(admitted)) {
+      if (admitted == Permit.GRANTED) {
         return action.get();
       }
       CancellableFuture<A> response = CancellableFuture.of(admitted).then(passed -> action.get());
@@ -103,6 +104,7 @@ public final class Authorizer {
             .thenCompose(known -> authorize(request, caller, permit));
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private CompletableFuture<Boolean> authorize(Message request, Caller caller, Permit permit) {
     if (request instanceof WatchRequest) {
       // Its stream has newer information, and reports the error in a response, after which clients
@@ -113,7 +115,7 @@ public final class Authorizer {
       return permit.refresh(caller.timeout());
     }
     CompletableFuture<Boolean> first = permit.check(authenticator.users().now());
-    if (Permit.GRANTED.equals(first)) {
+    if (first == Permit.GRANTED) {
       return first;
     }
     CancellableFuture<Boolean> second =
