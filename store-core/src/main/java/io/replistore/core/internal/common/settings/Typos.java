@@ -61,7 +61,7 @@ public final class Typos {
   public static String reason(String name, String closest) {
     boolean isClose = Names.distance(closest, name) <= SUGGESTION_DISTANCE;
     return "is not a known property (%s)"
-        .formatted(isClose ? "did you mean " + closest + "?" : "remove it");
+        .formatted(isClose ? "did you mean " + closest + "?" : "correct or remove it");
   }
 
   /** {@code text} without the credentials of any URL in it. */
