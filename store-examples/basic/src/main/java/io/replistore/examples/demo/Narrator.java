@@ -21,6 +21,7 @@ final class Narrator {
   }
 
   /** Prints a step; {@code format} and {@code values} are as in {@link String#format}. */
+  @SuppressWarnings("AnnotateFormatMethod") // the examples depend on no annotation library
   void tell(String what, long nanos, String format, Object... values) {
     String sentence = String.format(Locale.ROOT, format, values);
     out.println(String.format(Locale.ROOT, "  %-10s%9s  %s", what, time(nanos), sentence));
