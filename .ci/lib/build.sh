@@ -31,6 +31,8 @@ tested_modules() {
 # has_text MODULE TEXT: whether its sources contain that text.
 has_text() { grep -rqF --include='*.java' "$2" "$1/src"; }
 
+has_tagged_tests() { has_text "$1" '@Needs' || has_text "$1" '@Tag('; }
+
 has_integration_tests() { [ -n "$(find "$1/src/test" -name '*IT.java')" ]; }
 
 # has_outside_tests MODULE: whether the profile `outside` may add tests that have no tag.
