@@ -35,16 +35,6 @@ final class ZooKeeperServers implements Restartable {
       admin.enableServer=false
       4lw.commands.whitelist=srvr
       """;
-  private static final String TLS_SETTINGS =
-      """
-      secureClientPort=%1$d
-      serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory
-      ssl.keyStore.location=%2$s
-      ssl.trustStore.location=%3$s
-      sslQuorum=true
-      ssl.quorum.keyStore.location=%2$s
-      ssl.quorum.trustStore.location=%3$s
-      """;
   private static final long POLL_MILLIS = 50;
   private static final int POLLS_MAX = 1_200;
   private static final int STATUS_TIMEOUT_MILLIS = 3_000;
@@ -111,7 +101,17 @@ final class ZooKeeperServers implements Restartable {
         "dataDir=%s%nclientPort=%d%n".formatted(directory, place.ports().get(index + 2 * SIZE));
     Certificates tls = place.tls();
     if (tls != null) {
-      own += TLS_SETTINGS.formatted(place.ports().get(index + 3 * SIZE), tls.identity(), tls.ca());
+      own +=
+          """
+          secureClientPort=%1$d
+          serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory
+          ssl.keyStore.location=%2$s
+          ssl.trustStore.location=%3$s
+          sslQuorum=true
+          ssl.quorum.keyStore.location=%2$s
+          ssl.quorum.trustStore.location=%3$s
+          """
+              .formatted(place.ports().get(index + 3 * SIZE), tls.identity(), tls.ca());
     }
     return Files.writeString(directory.resolve("zoo.cfg"), SETTINGS + ensemble(place, index) + own)
         .toString();
