@@ -2,7 +2,6 @@ package io.replistore.gateway;
 
 import static io.replistore.gateway.AuthTest.assertRejected;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.ReplicatedStore;
@@ -10,6 +9,7 @@ import io.replistore.api.cluster.Cluster;
 import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.core.NeedsSockets;
+import io.replistore.core.internal.recipes.Proxies;
 import io.replistore.gateway.shaded.etcd.ClusterGrpc;
 import io.replistore.gateway.shaded.etcd.ClusterGrpc.ClusterBlockingStub;
 import io.replistore.gateway.shaded.etcd.ClusterPb;
@@ -24,8 +24,6 @@ import io.replistore.gateway.shaded.etcd.MaintenancePb.StatusResponse;
 import io.replistore.gateway.shaded.grpc.ManagedChannel;
 import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -66,24 +64,23 @@ class MemberAddTest {
   void add_wrapperHidesAReadOnlyView_isRejected() {
     try (TestCluster cluster = TestCluster.open()) {
       ReplicatedStore view = cluster.leader().store().readOnly();
-      ReplicatedStore wrapper = wrapper(ReplicatedStore.class, view);
+      Cluster hidden =
+          Proxies.of(
+              Cluster.class,
+              view.cluster(),
+              (method, args) -> Proxies.call(view.cluster(), method, args));
+      ReplicatedStore wrapper =
+          Proxies.of(
+              ReplicatedStore.class,
+              view,
+              (method, args) ->
+                  method.getName().equals("cluster") ? hidden : Proxies.call(view, method, args));
       try (EtcdGateway gateway =
           EtcdGateway.open(wrapper, GatewayConfig.builder().listen("127.0.0.1:0").build())) {
-        assertThatThrownBy(() -> add(gateway, "127.0.0.1:1"))
-            .hasMessageContaining("custom store wrapper");
+        assertRejected(
+            () -> add(gateway, "127.0.0.1:1"), "PERMISSION_DENIED: etcdserver: permission denied");
       }
     }
-  }
-
-  /** Delegates all calls, and wraps the cluster too. */
-  private static <T> T wrapper(Class<T> type, T target) {
-    InvocationHandler delegate =
-        (_, method, arguments) -> {
-          Object result = method.invoke(target, arguments);
-          return result instanceof Cluster cluster ? wrapper(Cluster.class, cluster) : result;
-        };
-    return type.cast(
-        Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, delegate));
   }
 
   private static EtcdGateway gateway(TestMember member) {

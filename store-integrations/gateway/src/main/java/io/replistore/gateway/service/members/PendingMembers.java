@@ -82,8 +82,7 @@ public final class PendingMembers {
 
   /** Changes an announced member's address; false if there is none. */
   public boolean changeAddress(long id, String address, Cluster cluster) {
-    requireUnrestricted(cluster);
-    Optional<Invitation> announced = open(id);
+    Optional<Invitation> announced = openForChange(id, cluster);
     if (announced.isEmpty() || announced.get().address().equals(address)) {
       return announced.isPresent();
     }
@@ -94,8 +93,7 @@ public final class PendingMembers {
 
   /** Withdraws an invitation; false if there is none. */
   public boolean withdraw(long id, Cluster cluster) {
-    requireUnrestricted(cluster);
-    return open(id).filter(metadata::withdraw).isPresent();
+    return openForChange(id, cluster).filter(metadata::withdraw).isPresent();
   }
 
   /** Rejects the promotion of a member that has not joined yet. */
@@ -105,6 +103,13 @@ public final class PendingMembers {
           throw (announced.isLearner() ? EtcdStatus.LEARNER_BEHIND : EtcdStatus.NOT_LEARNER)
               .exception();
         });
+  }
+
+  /** A change of any other member goes through {@code cluster}, which checks it itself. */
+  private Optional<Invitation> openForChange(long id, Cluster cluster) {
+    Optional<Invitation> announced = open(id);
+    announced.ifPresent(_ -> requireUnrestricted(cluster));
+    return announced;
   }
 
   private Optional<Invitation> open(long id) {
