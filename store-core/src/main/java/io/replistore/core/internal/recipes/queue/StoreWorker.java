@@ -228,7 +228,7 @@ final class StoreWorker implements QueueWorker {
         backoff.reset();
         health.requests.onWorking();
       } else if (next == null && deadline.isOver()) {
-        pace.endProbing();
+        pace.onProbeFoundNothing(deadline.nanos() - timeout.toNanos());
       }
       return next;
     }

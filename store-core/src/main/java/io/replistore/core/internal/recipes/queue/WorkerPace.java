@@ -240,10 +240,18 @@ final class WorkerPace {
   }
 
   /**
-   * Also called when a probe finds no item, because the worker then needs its share to show that it
-   * works. The streaks last until it does.
+   * A probe has found no item since {@code beganNanos}, so the worker needs its share to show that
+   * it works. The streaks last until it does. A probe that had to wait for the new items of other
+   * threads proves nothing: all threads would then use up the last deliveries of a backlog.
    */
-  synchronized void endProbing() {
+  synchronized void onProbeFoundNothing(long beganNanos) {
+    if (nextNewItemNanos(_ -> true) <= beganNanos) {
+      endProbing();
+    }
+  }
+
+  @GuardedBy("this")
+  private void endProbing() {
     pause = null;
     pauses.reset();
   }
