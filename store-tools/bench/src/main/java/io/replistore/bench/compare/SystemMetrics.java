@@ -82,7 +82,7 @@ final class SystemMetrics {
             return FileVisitResult.CONTINUE;
           }
 
-          /** A database deletes files at any time. */
+          // A database deletes files at any time.
           @Override
           public FileVisitResult visitFileFailed(Path file, IOException e) {
             return FileVisitResult.CONTINUE;
