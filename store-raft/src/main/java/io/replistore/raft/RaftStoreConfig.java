@@ -549,10 +549,12 @@ public final class RaftStoreConfig {
      * on all of them, and no name or address may occur twice. Addresses are compared as text, so
      * {@code localhost} and {@code 127.0.0.1} count as different. Default: this member alone.
      *
-     * <p>The names are only used at bootstrap. After that, the cluster itself stores its
-     * membership, including all changes through {@link io.replistore.api.cluster.Membership}, and
-     * the list need not be updated. Its addresses are still tried if a member is unreachable at its
-     * last known address, so members find each other even if all of them have moved.
+     * <p>All of them must be running for the bootstrap, because a missing one may have the data of
+     * an existing cluster. The names are only used at bootstrap. After that, the cluster itself
+     * stores its membership, including all changes through {@link
+     * io.replistore.api.cluster.Membership}, and the list need not be updated. Its addresses are
+     * still tried if a member is unreachable at its last known address, so members find each other
+     * even if all of them have moved.
      *
      * <p>The exception is a cluster with fewer than three voters, such as an instance that has run
      * alone: it adds the listed peers when they start with this option and an empty directory.

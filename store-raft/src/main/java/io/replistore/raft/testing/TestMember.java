@@ -148,8 +148,8 @@ public final class TestMember {
    * Gives the member an empty disk, as a container without a volume has after each restart. If it
    * is reopened while a majority of the members has data, it recovers everything from them.
    *
-   * <p>If a majority loses its disks while the rest is down, it bootstraps a new cluster. Members
-   * with the old data then do not join it, and report why.
+   * <p>If a majority loses its disks, the cluster has no leader until it is recovered. If all
+   * members lose them, they bootstrap a new cluster.
    *
    * @throws MemberStateException if it is open
    */

@@ -70,7 +70,7 @@ final class StoreServer implements AutoCloseable {
   boolean awaitReady() {
     while (true) {
       try {
-        // A short timeout would make a majority bootstrap without waiting for the other members.
+        // A short timeout would shorten an empty member's search for an existing cluster.
         store.kv().get(ANY_KEY, o -> o.timeout(Duration.ofMinutes(1)));
         if (!usesTls) {
           WarmUp.make(gateway);

@@ -25,8 +25,7 @@ import java.util.Arrays;
  *     empty
  * @param version the release that the sender runs
  * @param isConfiguredAsPeer whether the sender is configured as one of several initial members
- * @param needsLeader whether the sender has no data and cannot wait any longer for unreachable
- *     members
+ * @param needsLeader whether the sender has no data and a request that cannot wait any longer
  * @param isPreparing whether the sender has no data and is not ready to bootstrap yet
  */
 public record MessageHeader(

@@ -179,10 +179,7 @@ public final class Bootstrap {
   /** Until the next time at which the policy may decide differently on the same evidence. */
   private Duration pauseAfter(long now) {
     LongStream waits =
-        Stream.of(
-                settings.listening().period(),
-                BootstrapPolicy.WAIT_MIN,
-                BootstrapPolicy.MAJORITY_WAIT)
+        Stream.of(settings.listening().period(), BootstrapPolicy.WAIT_MIN)
             .mapToLong(wait -> attempt.beganNanos + wait.toNanos());
     return Duration.ofNanos(
         LongStream.concat(waits, LongStream.of(attempt.neededNanos))

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * situation                                                         decision
  * any instance has the data of a cluster                            JOIN
  * an initial member or a caller runs 0.1.0 or has its data          START_AS_OLDER_RELEASE
- * an initial member is missing, unless a majority is enough         WAIT
+ * an initial member is missing, unless a majority is restored       WAIT
  * rule JOIN or NEVER                                                WAIT
  * discovery has no result yet, and waiting does no harm             WAIT
  * a discovered address has not responded yet, or may have data      WAIT
@@ -41,10 +41,9 @@ import java.util.stream.Stream;
  * of them reports it. Once the votes have moved, only other instances can: they are asked if
  * discovery finds them, and otherwise they call during the listening period.
  *
- * <p>An unreachable member that will never start looks the same as one that is still starting and
- * has all the data, as when one instance grows to three. A majority therefore bootstraps as late as
- * it can: when a request on one of its members would otherwise time out, or after {@link
- * #MAJORITY_WAIT}. Until then it has no log and has served nothing, so it can still join.
+ * <p>An unreachable member that will never start looks the same as one that has all the data, so
+ * all initial members must respond. Only an operator can count one as lost, by restoring a backup
+ * on a majority.
  *
  * <p>No decision is final before the member holds a log entry; see {@link #isJoinPointless}.
  */
@@ -52,24 +51,18 @@ public final class BootstrapPolicy {
   /** The shortest listening period, to which a pending request reduces a longer one. */
   public static final Duration LISTENING_MIN = Duration.ofSeconds(2);
 
-  /** How long a majority, or a sole initial member, waits for others in any case. */
+  /** How long a restored majority, or a sole initial member, waits for others in any case. */
   public static final Duration WAIT_MIN = Duration.ofSeconds(3);
-
-  /**
-   * How long a majority waits for unreachable members if no request needs a leader. Programs that
-   * only poll for a leader typically give up after 20 to 30 s.
-   */
-  static final Duration MAJORITY_WAIT = Duration.ofSeconds(10);
 
   /** How long to wait for a result from discovery if no request needs a leader. */
   static final Duration DISCOVERY_WAIT = Duration.ofSeconds(30);
 
   private BootstrapPolicy() {}
 
-  /** How many initial members must be present to bootstrap a cluster. */
+  /** With whom this member may bootstrap a cluster. */
   public enum Rule {
+    /** With the other initial members. */
     ALL,
-    MAJORITY,
     /** This member is the only one; members that joined it earlier will contact it. */
     ALONE,
     /** This is an initial member, but bootstrap is disabled. */
@@ -119,10 +112,6 @@ public final class BootstrapPolicy {
       boolean needsLeader) {
     private boolean hasWaited(Duration time) {
       return waited.compareTo(time) >= 0;
-    }
-
-    private boolean isOverdue(Duration limit) {
-      return needsLeader || hasWaited(limit);
     }
   }
 
@@ -175,7 +164,7 @@ public final class BootstrapPolicy {
         Action.BOOTSTRAP,
         missing.isEmpty()
             ? "no reachable instance knows of a cluster"
-            : "a majority knows of no cluster, and " + missing + " did not take part");
+            : "a majority was restored from a backup, and " + missing + " did not take part");
   }
 
   /**
@@ -209,7 +198,7 @@ public final class BootstrapPolicy {
   }
 
   private static Optional<String> missingFounders(Observation now, List<String> missing) {
-    if (missing.isEmpty() || isMajorityEnough(now, missing)) {
+    if (missing.isEmpty() || isMajorityRestored(now, missing)) {
       return Optional.empty();
     }
     List<String> different = founders(now, state -> state == OTHER_BACKUP || state == NOT_RESTORED);
@@ -238,10 +227,23 @@ public final class BootstrapPolicy {
             + " and is waiting for "
             + missing
             + " to report whether a cluster already exists"
-            + (now.seed() == Seed.STAGED ? ", which may have newer data than the backup" : "")
-            + (now.seed() == Seed.RESTORED
-                ? ": start them, after restoring the same backup on any that has no data"
-                : ": start them, with empty directories if their data is lost"));
+            + remedy(now, missing));
+  }
+
+  private static String remedy(Observation now, List<String> missing) {
+    String start = ": start them, with empty directories if their data is lost";
+    boolean mayBeNew =
+        now.rule() == Rule.ALL
+            && missing.equals(founders(now, state -> state == UNKNOWN || state == UNREACHABLE));
+    return switch (now.seed()) {
+      case RESTORED -> ": start them, after restoring the same backup on any that has no data";
+      case STAGED -> ", which may have newer data than the backup" + start;
+      case EMPTY, PENDING ->
+          mayBeNew
+              ? start
+                  + "; only if this cluster has never run, you can instead remove them from the initial members (peers) of all members, and add them later"
+              : start;
+    };
   }
 
   /** The list of problems takes a member without data for one that may have lost it. */
@@ -251,15 +253,13 @@ public final class BootstrapPolicy {
         : HealthReasons.NO_OWN_DATA;
   }
 
-  /** A staged backup proves that a cluster existed, so a missing member may have newer data. */
-  private static boolean isMajorityEnough(Observation now, List<String> missing) {
+  /** A staged backup does not count: no operator has decided that the missing members are lost. */
+  private static boolean isMajorityRestored(Observation now, List<String> missing) {
     int all = now.peers().founders().size() + 1;
-    return now.rule() == Rule.MAJORITY
-        && now.seed() != Seed.STAGED
+    return now.seed() == Seed.RESTORED
         && all - missing.size() > all / 2
         && missing.equals(founders(now, state -> state == UNREACHABLE || state == NOT_RESTORED))
-        && now.hasWaited(WAIT_MIN)
-        && (now.isOverdue(MAJORITY_WAIT) || now.seed() == Seed.RESTORED);
+        && now.hasWaited(WAIT_MIN);
   }
 
   private static Optional<String> forbidden(Rule rule) {
@@ -270,14 +270,16 @@ public final class BootstrapPolicy {
       case NEVER ->
           Optional.of(
               "this member has no data, and neverBootstraps() prevents it from bootstrapping a cluster: if no other member has the data, restore a backup, or start all initial members without that option");
-      case ALL, MAJORITY, ALONE -> Optional.empty();
+      case ALL, ALONE -> Optional.empty();
     };
   }
 
   /** Why an existing cluster may still turn up; empty if the search is over. */
   private static Optional<String> searching(Observation now) {
     if (now.seed() != Seed.RESTORED) {
-      if (now.peers().isDiscoveryPending() && !now.isOverdue(DISCOVERY_WAIT)) {
+      if (now.peers().isDiscoveryPending()
+          && !now.needsLeader()
+          && !now.hasWaited(DISCOVERY_WAIT)) {
         return Optional.of(
             "this member has no data and is waiting up to "
                 + DISCOVERY_WAIT.toSeconds()

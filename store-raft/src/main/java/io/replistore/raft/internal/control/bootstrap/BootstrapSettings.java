@@ -43,15 +43,9 @@ record BootstrapSettings(
     if (members.founders().isEmpty()) {
       return Rule.JOIN;
     }
-    boolean isBackupRequired = config.neverBootstraps() && base == 0;
-    if (isBackupRequired && config.restoreFrom().isEmpty()) {
+    if (config.neverBootstraps() && base == 0 && config.restoreFrom().isEmpty()) {
       return Rule.NEVER;
     }
-    if (members.isAlone()) {
-      return Rule.ALONE;
-    }
-    return config.discovery().isPresent() || config.voters().isPresent() || isBackupRequired
-        ? Rule.ALL
-        : Rule.MAJORITY;
+    return members.isAlone() ? Rule.ALONE : Rule.ALL;
   }
 }

@@ -37,7 +37,10 @@ public record Listening(Duration period, Duration shortest) {
     }
     // A test on one machine must not wait, and may have chosen short timeouts.
     boolean isLocalTest =
-        rule == Rule.MAJORITY && Set.of("localhost", "127.0.0.1", "[::1]").contains(host);
+        rule == Rule.ALL
+            && config.voters().isEmpty()
+            && config.discovery().isEmpty()
+            && Set.of("localhost", "127.0.0.1", "[::1]").contains(host);
     return isLocalTest
         ? new Listening(min, Duration.ZERO)
         : new Listening(period, BootstrapPolicy.LISTENING_MIN);

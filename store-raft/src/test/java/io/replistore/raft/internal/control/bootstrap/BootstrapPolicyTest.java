@@ -40,7 +40,7 @@ class BootstrapPolicyTest {
           ALL     |EMPTY   |READY OTHER_BACKUP    |-            |-         |99|-      |WAIT
           ALL     |EMPTY   |READY IN_CLUSTER      |-            |-         |0 |-      |JOIN
           ALL     |EMPTY   |READY READY           |WAITING      |WAITING   |10|-      |BOOTSTRAP
-          MAJORITY|EMPTY   |READY WAITING         |-            |-         |99|request|WAIT
+          ALL     |EMPTY   |READY WAITING         |-            |-         |99|request|WAIT
           ALL     |EMPTY   |READY READY           |-            |IN_CLUSTER|0 |-      |JOIN
           ALL     |EMPTY   |READY READY           |IN_CLUSTER   |-         |99|-      |JOIN
           ALL     |EMPTY   |READY READY           |UNKNOWN      |-         |99|request|WAIT
@@ -61,19 +61,17 @@ class BootstrapPolicyTest {
           ALL     |STAGED  |READY READY           |-            |-         |10|-      |BOOTSTRAP
           ALL     |STAGED  |READY READY           |-            |IN_CLUSTER|10|-      |JOIN
           ALL     |RESTORED|READY READY           |UNKNOWN      |-         |10|-      |BOOTSTRAP
-          MAJORITY|EMPTY   |READY UNREACHABLE     |-            |-         |9 |-      |WAIT
-          MAJORITY|EMPTY   |READY UNREACHABLE     |-            |-         |10|-      |BOOTSTRAP
-          MAJORITY|EMPTY   |READY UNREACHABLE     |-            |-         |2 |request|WAIT
-          MAJORITY|EMPTY   |READY UNREACHABLE     |-            |-         |3 |request|BOOTSTRAP
-          MAJORITY|EMPTY   |READY OTHER_BACKUP    |-            |-         |99|-      |WAIT
-          MAJORITY|EMPTY   |READY UNKNOWN         |-            |-         |99|request|WAIT
-          MAJORITY|EMPTY   |READY UNCOMMITTED     |-            |-         |99|request|WAIT
-          MAJORITY|EMPTY   |UNREACHABLE           |-            |READY     |99|request|WAIT
-          MAJORITY|PENDING |PREPARING UNREACHABLE |-            |-         |10|-      |READ_BACKUP
-          MAJORITY|STAGED  |READY UNREACHABLE     |-            |-         |99|request|WAIT
-          MAJORITY|STAGED  |READY NOT_RESTORED    |-            |-         |99|request|WAIT
-          MAJORITY|RESTORED|READY UNREACHABLE     |-            |-         |10|-      |BOOTSTRAP
-          MAJORITY|RESTORED|READY NOT_RESTORED    |-            |-         |10|-      |BOOTSTRAP
+          ALL     |EMPTY   |READY UNKNOWN         |-            |-         |99|request|WAIT
+          ALL     |EMPTY   |UNREACHABLE           |-            |READY     |99|request|WAIT
+          ALL     |PENDING |PREPARING UNREACHABLE |-            |-         |99|request|WAIT
+          ALL     |STAGED  |READY UNREACHABLE     |-            |-         |99|request|WAIT
+          ALL     |STAGED  |READY NOT_RESTORED    |-            |-         |99|request|WAIT
+          ALL     |RESTORED|READY UNREACHABLE     |-            |-         |2 |request|WAIT
+          ALL     |RESTORED|READY UNREACHABLE     |-            |-         |10|-      |BOOTSTRAP
+          ALL     |RESTORED|READY NOT_RESTORED    |-            |-         |10|-      |BOOTSTRAP
+          ALL     |RESTORED|READY OTHER_BACKUP    |-            |-         |99|-      |WAIT
+          ALL     |RESTORED|READY UNKNOWN         |-            |-         |99|-      |WAIT
+          ALL     |RESTORED|UNREACHABLE           |-            |READY     |99|request|WAIT
           ALONE   |EMPTY   |-                     |-            |-         |9 |request|WAIT
           ALONE   |EMPTY   |-                     |-            |READY     |10|-      |BOOTSTRAP
           ALONE   |EMPTY   |-                     |-            |IN_CLUSTER|10|-      |JOIN
@@ -103,7 +101,7 @@ class BootstrapPolicyTest {
 
   @ParameterizedTest
   @CsvSource({
-    "READY UNREACHABLE, 10",
+    "UNREACHABLE UNREACHABLE, 10",
     "READY PREPARING, 10",
     "READY WAITING, 10",
     "READY READY, 1"
@@ -117,5 +115,25 @@ class BootstrapPolicyTest {
     assertThat(BootstrapPolicy.decide(observation).reason())
         .startsWith("this member was restored from a backup")
         .doesNotContain("empty director");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "ALL, EMPTY, UNREACHABLE, true",
+    "ALL, PENDING, UNKNOWN, true",
+    "ALL, EMPTY, UNCOMMITTED, false",
+    "ALL, STAGED, UNREACHABLE, false",
+    "NEVER, EMPTY, UNREACHABLE, false"
+  })
+  void missingMember_isNamed_andMayBeLeftOutOnlyWithoutSignsOfACluster(
+      Rule rule, Seed seed, BootstrapReport missing, boolean mayBeLeftOut) {
+    Peers peers = new Peers(peers("founder", "READY " + missing), Map.of(), Map.of(), false);
+
+    String reason =
+        BootstrapPolicy.decide(new Observation(rule, seed, peers, LISTENING, LISTENING, true))
+            .reason();
+
+    assertThat(reason).contains("waiting for [founder1]", "start them");
+    assertThat(reason.contains("remove them from the initial members")).isEqualTo(mayBeLeftOut);
   }
 }

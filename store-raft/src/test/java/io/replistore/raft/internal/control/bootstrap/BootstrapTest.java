@@ -21,6 +21,8 @@ class BootstrapTest {
   private static final MemberId B = MemberId.of("b");
   private static final MemberId C = MemberId.of("c");
   private static final int SILENCES = 3;
+  private static final Listening LONG_LISTENING =
+      new Listening(Duration.ofSeconds(12), BootstrapPolicy.LISTENING_MIN);
 
   private static final MessageHeader NEW = new MessageHeader(new ClusterId(5, false), false, 0, 0);
   private static final MessageHeader BOOTSTRAPPED =
@@ -65,9 +67,20 @@ class BootstrapTest {
   }
 
   private EmptyMember majorityWithoutC() {
-    EmptyMember bootstrap = bootstrap(Rule.MAJORITY, 0);
+    EmptyMember bootstrap = bootstrap(Rule.ALL, 0);
     bootstrap.onHeader(B, NEW);
     miss(bootstrap, C);
+    return bootstrap;
+  }
+
+  private EmptyMember allAreNew(Listening listening) {
+    Members members = new Members("test", A, Map.of(A, "h:1", B, "h:2", C, "h:3"));
+    BootstrapSettings settings =
+        new BootstrapSettings(Rule.ALL, members.others(), 0, listening, false, false);
+    EmptyMember bootstrap = new EmptyMember(members, ticker, settings, node);
+    bootstrap.start();
+    bootstrap.onHeader(B, NEW);
+    bootstrap.onHeader(C, NEW);
     return bootstrap;
   }
 
@@ -90,11 +103,14 @@ class BootstrapTest {
   }
 
   @Test
-  void majority_noRequest_bootstrapsAfterTheLongestWait() {
-    majorityWithoutC();
-    ticker.advance(BootstrapPolicy.MAJORITY_WAIT.minusMillis(1));
+  void majority_evenWithARequest_waitsUntilTheLastMemberRespondsEmpty() {
+    EmptyMember bootstrap = majorityWithoutC();
+    bootstrap.onRequest(Duration.ofSeconds(5));
+    ticker.advance(Duration.ofHours(1));
     assertThat(decisions).isEmpty();
-    ticker.advance(Duration.ofMillis(1));
+    assertThat(bootstrap.reason()).get().asString().contains("waiting for [c]");
+
+    bootstrap.onHeader(C, NEW);
     assertThat(decisions).containsExactly(Incarnation.FIRST);
   }
 
@@ -102,15 +118,15 @@ class BootstrapTest {
   void majority_memberWithDataStartsLate_joinsIt() {
     EmptyMember bootstrap = majorityWithoutC();
     bootstrap.onRequest(Duration.ofMinutes(1));
-    ticker.advance(Duration.ofSeconds(9));
+    ticker.advance(Duration.ofMinutes(1));
     bootstrap.onHeader(C, BOOTSTRAPPED);
     ticker.advance(Duration.ofHours(1));
     assertThat(decisions).singleElement().matches(one -> one > Incarnation.FIRST);
   }
 
   @Test
-  void onRequest_majority_bootstrapsAtHalfOfTheShortestTimeout() {
-    EmptyMember bootstrap = majorityWithoutC();
+  void onRequest_whileListening_bootstrapsAtHalfOfTheShortestTimeout() {
+    EmptyMember bootstrap = allAreNew(LONG_LISTENING);
     ticker.advance(Duration.ofSeconds(5));
     bootstrap.onRequest(Duration.ofSeconds(Long.MAX_VALUE));
     bootstrap.onRequest(Duration.ofSeconds(4));
@@ -122,25 +138,16 @@ class BootstrapTest {
   }
 
   @Test
-  void onHeader_peerNeedsALeader_bootstrapsAfterTheShortestWait() {
+  void onHeader_peerNeedsALeader_endsTheListening() {
     MessageHeader sent =
         new MessageHeader(ClusterId.NONE, false, 0, 0, ClusterVersion.CURRENT, true, true, false);
-    majorityWithoutC().onHeader(B, MessageHeader.of(sent.before(new byte[0])));
-    assertThat(decisions).isEmpty();
-    ticker.advance(BootstrapPolicy.WAIT_MIN);
+    allAreNew(LONG_LISTENING).onHeader(B, MessageHeader.of(sent.before(new byte[0])));
     assertThat(decisions).containsExactly(Incarnation.FIRST);
   }
 
   @Test
-  void onHeader_unreachableMemberReturnsWithEntries_isNoLongerIgnored() {
-    majorityWithoutC().onHeader(C, new MessageHeader(new ClusterId(5, false), true, 1, 0));
-    ticker.advance(Duration.ofHours(1));
-    assertThat(decisions).isEmpty();
-  }
-
-  @Test
   void onSilence_noPeerResponds_neverBootstraps() {
-    EmptyMember bootstrap = bootstrap(Rule.MAJORITY, 0);
+    EmptyMember bootstrap = bootstrap(Rule.ALL, 0);
     miss(bootstrap, B);
     miss(bootstrap, C);
     ticker.advance(Duration.ofHours(1));
@@ -164,7 +171,7 @@ class BootstrapTest {
 
   @Test
   void onHeader_aClusterExists_joinsAsAnotherIncarnation() {
-    EmptyMember bootstrap = bootstrap(Rule.MAJORITY, 0);
+    EmptyMember bootstrap = bootstrap(Rule.ALL, 0);
 
     bootstrap.onHeader(B, BOOTSTRAPPED);
     bootstrap.onHeader(C, NEW);
@@ -186,7 +193,7 @@ class BootstrapTest {
 
   @Test
   void onHeader_peerOnlyWaitsToJoin_neitherJoinsNorBootstrapsWithoutIt() {
-    EmptyMember bootstrap = bootstrap(Rule.MAJORITY, 0);
+    EmptyMember bootstrap = bootstrap(Rule.ALL, 0);
 
     bootstrap.onHeader(B, WAITING);
     bootstrap.onHeader(C, NEW);
@@ -198,7 +205,7 @@ class BootstrapTest {
 
   @Test
   void joining_clusterGoesSilent_keepsWaiting() {
-    EmptyMember bootstrap = bootstrap(Rule.MAJORITY, 0);
+    EmptyMember bootstrap = bootstrap(Rule.ALL, 0);
     bootstrap.onHeader(B, BOOTSTRAPPED);
     bootstrap.onHeader(C, NEW);
 
@@ -210,7 +217,7 @@ class BootstrapTest {
 
   @Test
   void joining_allInitialMembersRespondEmpty_decidesAgain() {
-    EmptyMember bootstrap = bootstrap(Rule.MAJORITY, 0);
+    EmptyMember bootstrap = bootstrap(Rule.ALL, 0);
     bootstrap.onClusterRequest(BOOTSTRAPPED);
     bootstrap.onHeader(B, BOOTSTRAPPED);
     miss(bootstrap, C);
@@ -225,7 +232,7 @@ class BootstrapTest {
 
   @Test
   void joining_learnerWithTheDataGoesSilent_keepsWaiting() {
-    EmptyMember bootstrap = bootstrap(Rule.MAJORITY, 0);
+    EmptyMember bootstrap = bootstrap(Rule.ALL, 0);
     MemberId learner = MemberId.of("learner");
     bootstrap.onHeader(learner, BOOTSTRAPPED);
 
@@ -250,22 +257,20 @@ class BootstrapTest {
 
   @Test
   void bootstrapping_memberWithDataArrivesBeforeTheFirstEntry_joinsIt() {
-    EmptyMember bootstrap = majorityWithoutC();
-    ticker.advance(BootstrapPolicy.MAJORITY_WAIT);
+    EmptyMember bootstrap = allAreNew(Listening.NONE);
 
-    bootstrap.onHeader(C, BOOTSTRAPPED);
+    bootstrap.onHeader(MemberId.of("learner"), BOOTSTRAPPED);
 
     assertThat(decisions).hasSize(2).last().matches(one -> one > Incarnation.FIRST);
   }
 
   @Test
   void bootstrapping_peerCommitsFirstOrThisMemberHasEntries_keepsTheDecision() {
-    EmptyMember bootstrap = majorityWithoutC();
-    ticker.advance(BootstrapPolicy.MAJORITY_WAIT);
+    EmptyMember bootstrap = allAreNew(Listening.NONE);
 
     bootstrap.onHeader(B, BOOTSTRAPPED);
     node.hasEntries = true;
-    bootstrap.onHeader(C, BOOTSTRAPPED);
+    bootstrap.onHeader(MemberId.of("learner"), BOOTSTRAPPED);
 
     assertThat(decisions).containsExactly(Incarnation.FIRST);
   }
@@ -273,7 +278,7 @@ class BootstrapTest {
   @Test
   void bootstrapping_restoredAndALearnerOfTheOldClusterCalls_keepsTheDecision() {
     MessageHeader restored = new MessageHeader(new ClusterId(6, false), false, 0, 9);
-    EmptyMember bootstrap = bootstrap(Rule.MAJORITY, 9);
+    EmptyMember bootstrap = bootstrap(Rule.ALL, 9);
     bootstrap.onHeader(B, restored);
     bootstrap.onHeader(C, restored);
 
@@ -285,7 +290,7 @@ class BootstrapTest {
 
   @Test
   void bootstrapping_restoredAndAnInitialMemberHasOldData_waitsOnlyWhileItResponds() {
-    EmptyMember bootstrap = bootstrap(Rule.MAJORITY, 9);
+    EmptyMember bootstrap = bootstrap(Rule.ALL, 9);
     MessageHeader restored = new MessageHeader(new ClusterId(6, false), false, 0, 9);
     bootstrap.onHeader(B, restored);
     miss(bootstrap, C);
@@ -319,7 +324,7 @@ class BootstrapTest {
 
   @Test
   void onHeader_othersHaveAnotherBackupOrNone_waits() {
-    EmptyMember bootstrap = bootstrap(Rule.MAJORITY, 8);
+    EmptyMember bootstrap = bootstrap(Rule.ALL, 8);
     bootstrap.onHeader(B, NEW);
     bootstrap.onHeader(C, BOOTSTRAPPED);
     assertThat(decisions).isEmpty();

@@ -49,13 +49,11 @@ class BootstrapWorldsTest {
     final ManualTicker ticker = new ManualTicker();
     final Map<MemberId, String> addresses = new HashMap<>();
     final List<Node> nodes = new ArrayList<>();
-    final Rule rule;
     final Existing existing;
 
     World(int seed) {
       random = new Random(seed * 7_919L);
       existing = Existing.values()[Math.max(0, random.nextInt(5) - 2)];
-      rule = random.nextBoolean() ? Rule.ALL : Rule.MAJORITY;
       long target = random.nextInt(2);
       for (int left = random.nextBoolean() ? 3 : 5; left > 0; left--) {
         long own = random.nextInt(8) == 0 ? random.nextInt(4) - 1 : target;
@@ -81,12 +79,14 @@ class BootstrapWorldsTest {
 
     boolean isFavorable() {
       long target = nodes.get(0).target;
-      long up = nodes.stream().filter(node -> node.bootstrap != null).count();
-      boolean isMajorityEnough = rule == Rule.MAJORITY && target == 0;
       return existing == Existing.NONE
           && target != UNREADABLE
           && nodes.stream().allMatch(node -> node.target == target)
-          && (up == nodes.size() || (isMajorityEnough && up > nodes.size() / 2));
+          && areAllUp();
+    }
+
+    boolean areAllUp() {
+      return nodes.stream().allMatch(node -> node.bootstrap != null);
     }
   }
 
@@ -118,7 +118,7 @@ class BootstrapWorldsTest {
               members,
               world.ticker,
               new BootstrapSettings(
-                  world.rule,
+                  Rule.ALL,
                   members.others(),
                   0,
                   new Listening(BootstrapPolicy.LISTENING_MIN, BootstrapPolicy.LISTENING_MIN),
@@ -202,6 +202,9 @@ class BootstrapWorldsTest {
           .allMatch(node -> node.target != UNREADABLE)
           .allMatch(node -> node.target == bootstrapped.get(0).target)
           .allMatch(node -> node.start.usesStagedBackup() == (node.target != 0));
+      if (!world.areAllUp()) {
+        assertThat(bootstrapped).as("seed %d: an initial member is missing", seed).isEmpty();
+      }
       if (world.isFavorable()) {
         favorable++;
         assertThat(bootstrapped).as("seed %d", seed).hasSizeGreaterThan(world.nodes.size() / 2);

@@ -22,19 +22,16 @@ class ListeningTest {
   @ParameterizedTest
   @ValueSource(strings = {"127.0.0.1", "localhost", "127.0.0.2", "10.0.0.1", "[::1]", "a.example"})
   void of_anyAddress_hasTheSamePeriod(String host) {
-    assertThat(Listening.of(at(host).build(), Rule.MAJORITY).period())
-        .isEqualTo(Duration.ofSeconds(2));
+    assertThat(Listening.of(at(host).build(), Rule.ALL).period()).isEqualTo(Duration.ofSeconds(2));
   }
 
   @Test
   void of_longElectionTimeout_listensLongerExceptOnLocalhost() {
     Duration timeout = Duration.ofSeconds(1);
 
-    assertThat(
-            Listening.of(at("10.0.0.1").electionTimeout(timeout).build(), Rule.MAJORITY).period())
+    assertThat(Listening.of(at("10.0.0.1").electionTimeout(timeout).build(), Rule.ALL).period())
         .isEqualTo(Duration.ofSeconds(5));
-    assertThat(
-            Listening.of(at("127.0.0.1").electionTimeout(timeout).build(), Rule.MAJORITY).period())
+    assertThat(Listening.of(at("127.0.0.1").electionTimeout(timeout).build(), Rule.ALL).period())
         .isEqualTo(Duration.ofSeconds(2));
   }
 
@@ -48,8 +45,8 @@ class ListeningTest {
 
   @Test
   void of_plainPeersOnLocalhost_neverFailsARequest() {
-    assertThat(Listening.of(at("127.0.0.1").build(), Rule.MAJORITY).shortest()).isZero();
-    assertThat(Listening.of(at("10.0.0.1").build(), Rule.MAJORITY).shortest())
+    assertThat(Listening.of(at("127.0.0.1").build(), Rule.ALL).shortest()).isZero();
+    assertThat(Listening.of(at("10.0.0.1").build(), Rule.ALL).shortest())
         .isEqualTo(Duration.ofSeconds(2));
   }
 }
