@@ -30,8 +30,9 @@ import java.util.function.UnaryOperator;
  *
  * <p>In both cases the new cluster continues at a much higher revision, and all earlier revisions
  * count as compacted. So no revision and no fencing token is issued twice, and a client that
- * resumes a watch has to read its range again. Members of the old cluster that still have its data
- * are rejected.
+ * resumes a watch has to read its range again. Each sequence {@linkplain
+ * RestoreOptions#sequenceJump(long) skips 100 million numbers}. Members of the old cluster that
+ * still have its data are rejected.
  */
 public final class RaftRecovery {
   private RaftRecovery() {}

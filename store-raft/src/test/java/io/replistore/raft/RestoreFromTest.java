@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.Revision;
 import io.replistore.api.backup.ScheduledBackups;
 import io.replistore.core.BackupFolder;
 import io.replistore.core.NeedsSockets;
@@ -117,6 +118,22 @@ class RestoreFromTest {
     close();
 
     assertThat(startAll(3)).allSatisfy(store -> assertThat(read(store)).isEqualTo("later"));
+  }
+
+  @Test
+  void totalLoss_membersAdvanceSequencesAlike() {
+    ReplicatedStore old = start(0, config -> config);
+    old.coordination().sequence("ids").reserve(7);
+    backUp(old, "saved");
+    loseEverything();
+
+    List<ReplicatedStore> restored = startAll(2);
+
+    restored.forEach(RestoreFromTest::read);
+    assertThat(restored.get(0).coordination().sequence("ids").next()).isEqualTo(100_000_008);
+    Revision now = restored.get(1).kv().get("key").revision();
+    assertThat(restored.get(1).maintenance().hash(now).hash())
+        .isEqualTo(restored.get(0).maintenance().hash(now).hash());
   }
 
   @Test

@@ -29,8 +29,9 @@ import io.replistore.api.error.UnavailableException;
  *
  * <p><b>Keys.</b> {@code /coordination/sequence/NAME/value} holds the last reserved number, as
  * text. Deleting it restarts the sequence at 1. To start at N, put N - 1 there before the first
- * use. After restoring an older backup, put a higher number there too: otherwise the numbers that
- * were reserved since the backup are issued again.
+ * use. A restore or a forced recovery {@linkplain
+ * io.replistore.api.backup.RestoreOptions#sequenceJump(long) adds 100 million} to it. A sequence
+ * whose key is not in the restored data starts at 1.
  *
  * <pre>{@code
  * Sequence orders = store.coordination().sequence("orders");

@@ -5,9 +5,9 @@ import io.replistore.api.StoreLimits;
 import io.replistore.api.backup.RestoreOptions;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.core.Backup;
+import io.replistore.core.internal.engine.state.SequenceJump;
 import io.replistore.core.internal.store.backup.Restored;
 import io.replistore.core.internal.store.backup.format.BackedUpLease;
-import io.replistore.raft.RaftRecovery;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.RaftMember;
 import io.replistore.raft.internal.control.recovery.BackupRestore;
@@ -85,6 +85,12 @@ final class RestoreCommand implements Callable<Integer> {
   private @Nullable Long beyond;
 
   @Option(
+      names = "--sequence-jump",
+      paramLabel = "N",
+      description = "How many numbers each sequence skips. Default: ${DEFAULT-VALUE}.")
+  private long sequenceJump = RestoreOptions.DEFAULT.sequenceJump();
+
+  @Option(
       names = "--limit",
       paramLabel = "NAME=NUMBER",
       description = "A non-default store limit, such as quotaBytes=8589934592.")
@@ -101,9 +107,7 @@ final class RestoreCommand implements Callable<Integer> {
     EtcdDirectory.requireOutside(directory);
     if (!SnapshotFile.isSnapshot(file)) {
       String name = clusterName(file);
-      Restored restored =
-          BackupRestore.restore(
-              RaftMember::replay, config(name), file, options(RestoreOptions.DEFAULT));
+      Restored restored = BackupRestore.restore(RaftMember::replay, config(name), file, options());
       print(restored.summary().keys(), name);
       printDeviations(restored);
       return Replistore.DONE;
@@ -113,10 +117,13 @@ final class RestoreCommand implements Callable<Integer> {
       EtcdContents contents = EtcdImport.forRestore(file, backup.path(), limits());
       String name = clusterName(backup.path());
       // Clients of etcd keep their leases, including those without keys.
-      RaftRecovery.restore(config(name), backup.path(), o -> options(o).everything());
+      Restored restored =
+          BackupRestore.restore(
+              RaftMember::replay, config(name), backup.path(), options().everything());
       EtcdDirectory.keepEtcdOut(directory);
       contents.print(file + ": etcd snapshot", out);
       print(contents.keys(), name);
+      printDeviations(restored);
       return Replistore.DONE;
     }
   }
@@ -137,6 +144,9 @@ final class RestoreCommand implements Callable<Integer> {
     if (restored.heldKeysDropped() > 0) {
       out.line(
           "dropped " + restored.heldKeysDropped() + " keys of locks, claims and registrations");
+    }
+    if (restored.sequencesAdvanced() > 0) {
+      out.line(SequenceJump.describe(restored.sequencesAdvanced(), sequenceJump));
     }
     if (restored.keysWithAssumedTtl() > 0) {
       out.line("warning: " + restored.keysWithAssumedTtl() + " " + ASSUMED_TTL_WARNING);
@@ -162,7 +172,8 @@ final class RestoreCommand implements Callable<Integer> {
         .build();
   }
 
-  private RestoreOptions options(RestoreOptions options) {
+  private RestoreOptions options() {
+    RestoreOptions options = RestoreOptions.DEFAULT.sequenceJump(sequenceJump);
     RestoreOptions chosen = everything ? options.everything() : options;
     chosen = revision == null ? chosen : chosen.atRevision(Revision.of(revision));
     return beyond == null ? chosen : chosen.beyond(Revision.of(beyond));

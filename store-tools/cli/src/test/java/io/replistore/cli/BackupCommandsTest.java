@@ -9,7 +9,9 @@ import io.replistore.core.Backup;
 import io.replistore.core.BackupArchive;
 import io.replistore.core.BackupFolder;
 import io.replistore.core.InMemoryStore;
+import io.replistore.core.LoopbackPorts;
 import io.replistore.core.time.ManualTicker;
+import io.replistore.raft.RaftRecovery;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,6 +70,31 @@ class BackupCommandsTest {
 
     assertThat(run.out()).contains("restored 1 keys", "dropped 1 keys").doesNotContain("warning");
     assertThat(directory.resolve("data/IDENTITY")).content().contains("format=5");
+  }
+
+  @Test
+  void restoreAndRecover_advanceSequences_andPrintThat() {
+    Path file = directory.resolve("ids");
+    try (ReplicatedStore store = InMemoryStore.create()) {
+      store.coordination().sequence("ids").reserve(7);
+      store.maintenance().backup(file);
+    }
+    Path data = directory.resolve("data");
+    String peers =
+        "--peers=a=127.0.0.1:%d,b=127.0.0.1:%d".formatted(LoopbackPorts.free(2).toArray());
+
+    CommandRun restore =
+        CommandRun.of("restore", file, data, "--sequence-jump=500", "--self=a", peers);
+    CommandRun recover = CommandRun.of("recover", data, "--plaintext");
+
+    assertThat(restore.out()).contains("advanced 1 sequences by 500,");
+    assertThat(recover.out()).contains("advanced 1 sequences by 100000000,");
+    Path recovered = directory.resolve("recovered");
+    RaftRecovery.backup(data, recovered, o -> o);
+    try (ReplicatedStore store =
+        InMemoryStore.restore(Backup.open(recovered), r -> r.sequenceJump(0), o -> o)) {
+      assertThat(store.coordination().sequence("ids").next()).isEqualTo(100_000_508);
+    }
   }
 
   @Test

@@ -5,6 +5,7 @@ import io.replistore.api.backup.RestoreOptions;
 import io.replistore.core.internal.recipes.session.RecipeKind;
 import io.replistore.core.internal.store.backup.BackupLoader;
 import io.replistore.core.internal.store.backup.Restored;
+import io.replistore.core.internal.store.backup.RevisionJump;
 import io.replistore.core.internal.store.backup.format.BackedUpLease;
 import io.replistore.core.internal.store.backup.format.BackupSource;
 import io.replistore.core.internal.store.storage.OrderedStorage;
@@ -42,6 +43,8 @@ public record StateRestorer(RestoreOptions options, StoreLimits limits) {
           restored.keysWithAssumedTtl(),
           BackedUpLease.ASSUMED_TTL);
     }
-    return restored;
+    long last = RevisionJump.lastIssued(restored.summary().header(), options);
+    return restored.withSequencesAdvanced(
+        SequenceJump.make(storage, RevisionJump.ofRestore(last), options.sequenceJump()));
   }
 }

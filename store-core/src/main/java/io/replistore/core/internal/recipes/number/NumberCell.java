@@ -208,7 +208,7 @@ final class NumberCell {
    * A number and the mark of the change that made it, as text: {@code 42 9f0c...-...}.
    *
    * @param number the number
-   * @param mark which change it was; empty if the number was put by hand
+   * @param mark which change it was; empty if the number was put by hand, or by a restore
    */
   record MarkedNumber(long number, String mark) {
     static final MarkedNumber ABSENT = new MarkedNumber(0, "");

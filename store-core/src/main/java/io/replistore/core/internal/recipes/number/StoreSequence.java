@@ -1,21 +1,37 @@
 package io.replistore.core.internal.recipes.number;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.replistore.api.Bytes;
+import io.replistore.api.UnsafeBytes;
 import io.replistore.api.coordination.Sequence;
 import io.replistore.api.coordination.SequenceBlock;
 import io.replistore.api.coordination.SequenceOptions;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.internal.common.threads.Rethrown;
 import io.replistore.core.internal.recipes.number.Additions.Addition;
+import io.replistore.core.internal.recipes.number.NumberCell.MarkedNumber;
 import io.replistore.core.internal.recipes.runtime.BlockingWaits;
 import io.replistore.core.internal.recipes.session.RecipeKind;
 import io.replistore.core.internal.recipes.session.SessionSource;
+import java.math.BigInteger;
+import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** A sequence backed by a cell that holds the last allocated number. */
 public final class StoreSequence implements Sequence {
   private static final SequenceBlock NOTHING = new SequenceBlock(1, 0);
+
+  /** The end of a sequence's key, which a namespace may precede. */
+  private static final Pattern KEY = Pattern.compile(RecipeKind.SEQUENCE.anyName() + "/value\\z");
+
+  /** A number that was put by hand, or by a sequence with its mark. */
+  private static final Pattern VALUE =
+      Pattern.compile("([+-]?[0-9]+)( [0-9a-f]{16}-[0-9a-f]{16})?");
 
   private final NumberCell cell;
   private final SessionSource sessions;
@@ -33,6 +49,22 @@ public final class StoreSequence implements Sequence {
     this.cell = new NumberCell(sessions, RecipeKind.SEQUENCE, name);
     this.sessions = sessions;
     this.options = options;
+  }
+
+  /**
+   * The value with which the sequence at {@code key} skips {@code amount} numbers, or all that it
+   * has left. Empty if the entry is not that of a sequence.
+   */
+  public static Optional<Bytes> advanced(Bytes key, Bytes value, long amount) {
+    if (!KEY.matcher(new String(UnsafeBytes.array(key), ISO_8859_1)).find()) {
+      return Optional.empty();
+    }
+    Matcher parts = VALUE.matcher(new String(UnsafeBytes.array(value), ISO_8859_1));
+    if (!parts.matches() || new BigInteger(parts.group(1)).bitLength() >= Long.SIZE) {
+      return Optional.empty();
+    }
+    long last = Math.min(Long.parseLong(parts.group(1)), Long.MAX_VALUE - amount) + amount;
+    return Optional.of(new MarkedNumber(last, "").encoded());
   }
 
   @Override

@@ -80,9 +80,7 @@ public record BackupLoader(RestoreOptions options, StoreLimits limits, Predicate
         loadLeases(reader, loader);
         Read read = loadKeys(source, reader, revision, loader);
         loader.scheduleLeases(options.withHeld());
-        Revision known = options.beyond().orElse(Revision.ZERO);
-        long last = Math.max(header.revision().value(), known.value());
-        loader.finish(RevisionJump.after(last), term);
+        loader.finish(RevisionJump.after(RevisionJump.lastIssued(header, options)), term);
         return loader.restored(read.backup(), read.heldKeys());
       }
     }

@@ -1,5 +1,8 @@
 package io.replistore.core.internal.store.backup;
 
+import io.replistore.api.Revision;
+import io.replistore.api.backup.BackupHeader;
+import io.replistore.api.backup.RestoreOptions;
 import io.replistore.core.internal.store.codec.LeaseCodec;
 import io.replistore.core.internal.store.codec.MembersCodec;
 import io.replistore.core.internal.store.codec.OutcomesCodec;
@@ -48,9 +51,19 @@ public final class RevisionJump {
     }
   }
 
-  private static StoreMeta metaOf(OrderedStorage storage) {
+  static StoreMeta metaOf(OrderedStorage storage) {
     byte[] stored = storage.get(Table.META, StoreMeta.key());
     return stored == null ? StoreMeta.EMPTY : StoreMeta.decode(stored);
+  }
+
+  /** The highest revision that is known to have been issued, before a restore of {@code backup}. */
+  public static long lastIssued(BackupHeader backup, RestoreOptions options) {
+    return Math.max(backup.revision().value(), options.beyond().orElse(Revision.ZERO).value());
+  }
+
+  /** The revision of what a restore itself writes; valid with and without {@link #defer}. */
+  public static long ofRestore(long last) {
+    return Math.min(JumpTarget.provisional(last), after(last));
   }
 
   /** The next multiple of 2⁴⁴ after {@code last}, which no cluster reaches by writing. */

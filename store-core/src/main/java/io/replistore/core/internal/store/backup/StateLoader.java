@@ -235,7 +235,8 @@ final class StateLoader implements AutoCloseable {
             backup.bytes(),
             backup.digest()),
         heldKeysDropped,
-        keysWithAssumedTtl);
+        keysWithAssumedTtl,
+        0);
   }
 
   /** Writes the metadata of a store at {@code revision} and flushes the storage. */

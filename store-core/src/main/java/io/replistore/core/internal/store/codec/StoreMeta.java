@@ -142,6 +142,19 @@ public record StoreMeta(
     return new StoreMeta(index, term, later, later, compactedRevision, present, alarmQuotaBytes);
   }
 
+  /** A copy whose newest versions are larger by {@code bytes}, which may be negative. */
+  public StoreMeta withMoreBytes(long bytes) {
+    return new StoreMeta(
+        appliedIndex,
+        appliedTerm,
+        revision,
+        compactRevision,
+        compactedRevision,
+        new StoreSize(size.latestBytes() + bytes, size.supersededBytes(), size.compactedBytes()),
+        alarmQuotaBytes,
+        jump);
+  }
+
   public boolean isJumpPending() {
     return jump != Jump.NONE;
   }

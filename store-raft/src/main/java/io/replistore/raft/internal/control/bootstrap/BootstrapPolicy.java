@@ -210,7 +210,7 @@ public final class BootstrapPolicy {
                   + " found a different backup or none: give all initial members the same target, and restart them"
               : "this member was restored from a different backup than "
                   + different
-                  + ", or only one of them was restored: restore the same backup into empty directories on all initial members, and start all other members with empty directories");
+                  + ", or with other options or another release, or only one of them was restored: restore the same backup in the same way into empty directories on all initial members, and start all other members with empty directories");
     }
     List<String> waiting = founders(now, WAITING::equals);
     if (missing.equals(waiting)) {

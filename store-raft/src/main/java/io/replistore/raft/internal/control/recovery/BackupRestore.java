@@ -2,8 +2,6 @@ package io.replistore.raft.internal.control.recovery;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.replistore.api.Revision;
-import io.replistore.api.backup.BackupSummary;
 import io.replistore.api.backup.RestoreOptions;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.InvalidConfigException;
@@ -58,7 +56,7 @@ public final class BackupRestore {
           Restored restored =
               new StateRestorer(options, config.limits())
                   .load(BackupSource.file(backup), state, index, term);
-          RevisionJump.defer(state, lastIssued(restored.summary(), options));
+          RevisionJump.defer(state, RevisionJump.lastIssued(restored.summary().header(), options));
           return restored;
         },
         restored ->
@@ -66,7 +64,7 @@ public final class BackupRestore {
                 members,
                 ClusterId.NONE,
                 0,
-                baseOf(restored.summary(), options),
+                baseOf(restored, options),
                 DirectorySeed.termByClock(),
                 ClusterVersion.V0_5));
   }
@@ -87,21 +85,19 @@ public final class BackupRestore {
         .toList();
   }
 
-  private static long lastIssued(BackupSummary summary, RestoreOptions options) {
-    return Math.max(summary.revision().value(), options.beyond().orElse(Revision.ZERO).value());
-  }
-
   /**
    * Identifies the restored content; it must be the same on all initial members. The prefix keeps
    * them apart from members that an earlier release restored, which stores leases differently.
+   * Releases that advance no sequences restore the same content only if none was advanced.
    */
-  private static long baseOf(BackupSummary summary, RestoreOptions options) {
+  private static long baseOf(Restored restored, RestoreOptions options) {
     String all =
         "lease clock"
-            + summary.digest()
+            + restored.summary().digest()
             + options.atRevision()
             + options.withHeld()
-            + options.beyond();
+            + options.beyond()
+            + (restored.sequencesAdvanced() == 0 ? "" : "sequences+" + options.sequenceJump());
     try {
       byte[] digest = MessageDigest.getInstance("SHA-256").digest(all.getBytes(UTF_8));
       return ByteBuffer.wrap(digest).getLong() | 1;

@@ -2,12 +2,14 @@ package io.replistore.raft.internal.control.recovery;
 
 import io.replistore.api.backup.BackupOptions;
 import io.replistore.api.backup.BackupSummary;
+import io.replistore.api.backup.RestoreOptions;
 import io.replistore.api.cluster.DirectorySummary;
 import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.StorageException;
+import io.replistore.core.internal.engine.state.SequenceJump;
 import io.replistore.core.internal.store.backup.RevisionJump;
 import io.replistore.core.internal.store.backup.StateSaver;
 import io.replistore.core.internal.store.codec.StoreMeta;
@@ -42,6 +44,7 @@ import org.slf4j.LoggerFactory;
 public final class ForceNewCluster {
   private static final Logger log = LoggerFactory.getLogger(ForceNewCluster.class);
   private static final SecureRandom RANDOM = new SecureRandom();
+  private static final long SEQUENCE_JUMP = RestoreOptions.DEFAULT.sequenceJump();
   private static final String DAMAGED = "is damaged and may contain data";
 
   private static final String NO_IDENTITY =
@@ -115,12 +118,13 @@ public final class ForceNewCluster {
             return Optional.empty();
           }
           List<String> findings = last.requireLost(config, survey);
+          Path next = isInPlace ? last.copy.resolveSibling("next") : target;
+          int sequences = last.bootstrap(config, next);
           if (isInPlace) {
-            Path next = last.copy.resolveSibling("next");
-            last.bootstrap(config, next);
             last.source.replaceWith(next);
-          } else {
-            last.bootstrap(config, target);
+          }
+          if (sequences > 0) {
+            findings.add(SequenceJump.describe(sequences, SEQUENCE_JUMP));
           }
           return Optional.of(withFindings(last.summary, findings));
         });
@@ -285,8 +289,9 @@ public final class ForceNewCluster {
 
   /**
    * Seeds {@code directory} with the data, as a cluster whose only voter is that of {@code config}.
+   * Returns the number of sequences that it has advanced.
    */
-  private void bootstrap(RaftStoreConfig config, Path directory) {
+  private int bootstrap(RaftStoreConfig config, Path directory) {
     int incarnation = Incarnation.newNumber(RANDOM);
     ClusterId clusterId = new ClusterId(ClusterId.ofNewCluster(RANDOM).id(), true);
     List<MemberEntry> members = new ArrayList<>();
@@ -310,14 +315,13 @@ public final class ForceNewCluster {
             version);
     long base = RANDOM.nextLong() | 1;
     long firstTerm = Math.max(DirectorySeed.termByClock(), summary.lastTerm().value() + 1);
-    Long _ =
-        DirectorySeed.fill(
-            configOf(owner.cluster(), config.self(), directory),
-            directory,
-            (state, index, term) -> load(state, index, term, firstTerm),
-            loaded ->
-                new DirectorySeed.Beginning(
-                    table, clusterId, incarnation, base, firstTerm, table.version()));
+    return DirectorySeed.fill(
+        configOf(owner.cluster(), config.self(), directory),
+        directory,
+        (state, index, term) -> load(state, index, term, firstTerm),
+        loaded ->
+            new DirectorySeed.Beginning(
+                table, clusterId, incarnation, base, firstTerm, table.version()));
   }
 
   /** The other members are readmitted as soon as they start with an empty directory. */
@@ -325,13 +329,14 @@ public final class ForceNewCluster {
     return new MemberEntry(member.id(), member.address(), false, Incarnation.FIRST, member.voter());
   }
 
-  private long load(OrderedStorage state, long index, long term, long firstTerm) {
+  private int load(OrderedStorage state, long index, long term, long firstTerm) {
     Path checkpoint = copy.resolveSibling("checkpoint");
     try (DirectoryDisk disk = DirectoryDisk.open(configOf(owner, copy));
         OrderedStorage old = disk.openState()) {
       old.checkpoint(checkpoint);
     }
     state.restore(checkpoint);
-    return RevisionJump.make(state, index, term, firstTerm);
+    long revision = RevisionJump.make(state, index, term, firstTerm);
+    return SequenceJump.make(state, revision, SEQUENCE_JUMP);
   }
 }
