@@ -482,7 +482,9 @@ public final class RaftStoreConfig {
      * has {@code peers}, {@code join} or {@code discover}, a member without data fails instead of
      * bootstrapping a cluster of one.
      *
-     * @throws InvalidConfigException also if the file cannot be read
+     * @throws InvalidConfigException also if the file cannot be read, or if a property follows a
+     *     line that ends with a backslash. If the property is indented and the backslash follows a
+     *     separator, it counts as part of that line's value, and is logged like the lines above
      */
     public Builder settings(Path file, Map<?, ?>... overrides) {
       return apply(
@@ -490,9 +492,6 @@ public final class RaftStoreConfig {
     }
 
     Builder apply(Settings read) {
-      if (read.hasAny("tls.private-key", "tls.trusted-ca")) {
-        read.required("tls.certificate", Path.class, "tls.*");
-      }
       settings = read;
       return read.translating(() -> {
         new MemberOptions(this::discover, this::alsoBind, this::tls, this::restoreFrom).apply(read);

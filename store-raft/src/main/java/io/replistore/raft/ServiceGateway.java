@@ -1,5 +1,6 @@
 package io.replistore.raft;
 
+import io.replistore.raft.internal.MemberOptions;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.internal.OpenGateway;
@@ -32,7 +33,7 @@ final class ServiceGateway {
 
   private ServiceGateway(Settings settings) {
     this.settings = settings;
-    this.tls = tls(settings);
+    this.tls = MemberOptions.pemFiles(settings, "gateway.tls.").map(files -> files::sslContext);
     this.rootPassword = settings.get(PASSWORD_FILE, Path.class).map(ServiceGateway::password);
     try {
       constructor =
@@ -63,19 +64,6 @@ final class ServiceGateway {
       }
     }
     return Optional.empty();
-  }
-
-  private static Optional<Supplier<SSLContext>> tls(Settings settings) {
-    String files = "gateway.tls.";
-    if (!settings.hasAny(files + "certificate", files + "private-key", files + "trusted-ca")) {
-      return Optional.empty();
-    }
-    TlsConfig config =
-        TlsConfig.pemFiles(
-            settings.required(files + "certificate", Path.class, files + "*"),
-            settings.required(files + "private-key", Path.class, files + "*"),
-            settings.required(files + "trusted-ca", Path.class, files + "*"));
-    return Optional.of(config::sslContext);
   }
 
   /** Errors omit the path, which may be the password itself. */

@@ -60,7 +60,7 @@ class SettingsFileTest {
         "\n  export replistore.peers.b=127.0.0.1:2",
         "[replistore]\npeers = " + A + "," + B,
         "#!/bin/sh\n  export REPLISTORE_PEERS=" + A + "," + B,
-        "replistore.zone=eu\\\n" + PEERS + A + "," + B
+        "ENV MODE=fast \\\n    REPLISTORE_PEERS=" + A + "," + B
       })
   void unreadPeers_bootstrapNoClusterOfOne_butAMemberWithDataKeepsItsOwn(String text)
       throws IOException {
@@ -107,6 +107,42 @@ class SettingsFileTest {
       })
   void fileThatWorked_keepsItsMeaning(String text) throws IOException {
     assertThat(read(text)).hasToString(read("").toString());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "log.dir=C:\\logs\\\nreplistore.never-bootstraps=true",
+        "log.dir=C:\\logs\\\r\n  replistore.never-bootstraps: true",
+        "hosts=a,b,\\\nreplistore.never-bootstraps true",
+        "OPTIONS=-Xmx1g \\\nexport REPLISTORE_NEVER_BOOTSTRAPS=true",
+        "replistore.zone=eu\\\n" + PEERS + A + "," + B,
+        "log.dir=logs\\\nreplistore.client.password=sesame"
+      })
+  void propertyAfterABackslash_isRejected_alsoIfTheMemberHasData(String text) throws IOException {
+    Files.createFile(folder.resolve("IDENTITY"));
+
+    assertThatThrownBy(() -> read(text))
+        .isInstanceOf(InvalidConfigException.class)
+        .hasMessageContainingAll("line 2 of", "backslash at the end of line 1")
+        .hasMessageNotContaining("sesame");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "hosts=a,\\\n  b,\\\nc\n",
+        "log.dir=C:\\\\logs\\\\\n",
+        "# C:\\logs\\\n",
+        "log.dir=C:\\logs\\\n\n",
+        "\\\n",
+        "watched=server.port,\\\nreplistore.voters,\\\nreplistore.zone\n",
+        "levels=root=info,\\\nreplistore.raft=debug\n",
+        "child.environment=MODE=fast,\\\n  REPLISTORE_ZONE=eu\n"
+      })
+  void backslashThatSwallowsNoProperty_isAccepted(String before) throws IOException {
+    assertThat(read(before + PEERS + A + ",\\\n  " + B))
+        .hasToString(read(PEERS + A + "," + B).toString());
   }
 
   @Test

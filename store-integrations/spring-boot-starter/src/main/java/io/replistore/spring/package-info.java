@@ -34,11 +34,6 @@
  * RaftStoreConfig.Builder.settings}, with these differences:
  *
  * <ul>
- *   <li>An invalid value of {@code zone}, {@code never-*}, {@code autopilot-grace-period}, {@code
- *       learners-max}, {@code also-bind}, {@code leader-lease-reads}, {@code snapshot-*}, {@code
- *       rocks-db-memory-bytes} or {@code cache-bytes} is logged and ignored if only an environment
- *       variable or a system property sets it, because another program may use these names. On a
- *       client, these properties are only logged.
  *   <li>{@code elections}, {@code config.prefix} and {@code registration.service} keep their
  *       quotes, with a warning, because they name keys in the store.
  *   <li>A comment after a path is removed. After any other text, it is part of the value. Both are

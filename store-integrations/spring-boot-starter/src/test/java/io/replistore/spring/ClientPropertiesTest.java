@@ -1,7 +1,6 @@
 package io.replistore.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.replistore.api.error.InvalidConfigException;
@@ -49,6 +48,7 @@ class ClientPropertiesTest {
           """
           peers                   | a=127.0.0.1:1    | is a property of a member
           data-directory          | data             | is a property of a member
+          zone                    | eu-1             | is a property of a member
           backup.directory        | backups          | is a property of a member
           gateway.enabled         | true             | is a property of a member
           tls.trusted-ca         | ca.pem           | use replistore.client.tls.trusted-ca
@@ -107,17 +107,6 @@ class ClientPropertiesTest {
             new SystemEnvironmentPropertySource(
                 "systemEnvironment", Map.of("REPLISTORE_CLIENT_USER", "shop")));
     assertThat(PropertyReader.read(member).bound().client().user()).isNull();
-  }
-
-  @Test
-  void variablesThatReleasedVersionsIgnore_doNotFailTheStart() {
-    environment
-        .getPropertySources()
-        .addFirst(
-            new SystemEnvironmentPropertySource(
-                "systemEnvironment",
-                Map.of("REPLISTORE_ZONE", "eu-1", "REPLISTORE_NEVER_VOTE", "true")));
-    assertThatCode(() -> open(getClass().getClassLoader())).doesNotThrowAnyException();
   }
 
   @Test

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -355,9 +356,16 @@ class PropertiesTest {
   void variables_ofOtherTools_areIgnored() {
     variables(
         Map.of(
-            "REPLISTORE_PORT", "tcp://192.0.2.1:7400",
-            "REPLISTORE_SERVICE_HOST", "192.0.2.1",
-            "REPLISTORE_DATA_DIRECTORY", "other"));
+            "REPLISTORE_PORT",
+            "tcp://192.0.2.1:7400",
+            "REPLISTORE_SERVICE_HOST",
+            "192.0.2.1",
+            "REPLISTORE_HOME",
+            "/opt/store",
+            "REPLISTORE_ZONE_PORT",
+            "tcp://192.0.2.1:7400",
+            "REPLISTORE_DATA_DIRECTORY",
+            "other"));
 
     assertThat(bound().dataDirectory()).isEqualTo(Path.of("other"));
   }
@@ -367,6 +375,36 @@ class PropertiesTest {
     variables(Map.of("REPLISTORE_PEER", "node-a=127.0.0.1:7400"));
 
     assertThat(failure().reason()).contains("replistore.peers");
+
+    variables(Map.of("REPLISTORE_NEVER_BOOTSTRAP", "true"));
+
+    assertThat(failure().reason()).contains("replistore.never-bootstraps");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"private-key, certificate", "trusted-ca, certificate", "certificate, private-key"})
+  void tls_incomplete_failsAsWithoutSpring(String given, String missing) {
+    set("tls." + given, "tls.pem");
+
+    assertThat(failure().option()).isEqualTo("replistore.tls." + missing);
+    assertThatThrownBy(() -> RaftStoreConfig.builder().settings(file))
+        .hasMessage(failure().getMessage());
+  }
+
+  @Test
+  void tls_allFilesEmptied_isOff() {
+    List.of("certificate", "private-key", "trusted-ca")
+        .forEach(name -> set("tls." + name, "tls.pem"));
+    variables(
+        Map.of(
+            "REPLISTORE_TLS_CERTIFICATE",
+            "",
+            "REPLISTORE_TLS_PRIVATE_KEY",
+            "",
+            "REPLISTORE_TLS_TRUSTED_CA",
+            ""));
+
+    assertThat(config().tls()).isEmpty();
   }
 
   @Test
@@ -412,6 +450,7 @@ class PropertiesTest {
     "zone, ~a",
     "zone, ${NONE}",
     "never-votes, sometimes",
+    "never-bootstraps, ture",
     "cache-bytes, lots",
     "snapshot-entries, 0",
     "learners-max, 100000",
@@ -421,18 +460,9 @@ class PropertiesTest {
     "also-bind, 127.0.0.1:0",
     "also-bind, 0.0.0.0:7500"
   })
-  void invalidValueOfANewerProperty_failsOnlyIfTheApplicationSetsIt(String property, String value) {
-    variables(
-        Map.of(
-            "REPLISTORE_" + property.toUpperCase(Locale.ROOT).replace('-', '_'),
-            value,
-            "REPLISTORE_LEADER_LEASE_READS",
-            "maybe",
-            "REPLISTORE_SNAPSHOT_LOG_BYTES",
-            "1MB"));
-    assertThat(config().snapshotLogBytes()).isEqualTo(1 << 20);
+  void variable_invalid_isRejected(String property, String value) {
+    variables(Map.of("REPLISTORE_" + property.toUpperCase(Locale.ROOT).replace('-', '_'), value));
 
-    set(property, value);
     assertThat(failure().option()).isEqualTo("replistore." + property);
   }
 }

@@ -1,5 +1,6 @@
 package io.replistore.raft.internal;
 
+import java.util.Optional;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.core.BackupFolder;
 import io.replistore.core.internal.common.settings.Settings;
@@ -28,15 +29,21 @@ public record MemberOptions(
       HostPort further = parse("also-bind", text.toString());
       alsoBind.accept(further.host(), further.port());
     }
-    settings
-        .get("tls.certificate", Path.class)
-        .map(certificate ->
-            TlsConfig.pemFiles(
-                certificate,
-                settings.required("tls.private-key", Path.class, "tls.certificate"),
-                settings.required("tls.trusted-ca", Path.class, "tls.certificate")))
-        .ifPresent(tls);
+    pemFiles(settings, "tls.").ifPresent(tls);
     settings.get("restore-from", Path.class).map(BackupFolder::new).ifPresent(restoreFrom);
+  }
+
+  /** The three files of {@code section}, which must be set together; empty if none is. */
+  public static Optional<TlsConfig> pemFiles(Settings settings, String section) {
+    if (!settings.hasAny(
+        section + "certificate", section + "private-key", section + "trusted-ca")) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        TlsConfig.pemFiles(
+            settings.required(section + "certificate", Path.class, section + "*"),
+            settings.required(section + "private-key", Path.class, section + "*"),
+            settings.required(section + "trusted-ca", Path.class, section + "*")));
   }
 
   private static HostPort parse(String name, String address) {

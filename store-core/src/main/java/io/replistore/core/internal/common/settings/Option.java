@@ -18,8 +18,6 @@ import java.util.function.BiFunction;
  * @param format the type of the value
  * @param isDirect whether {@link Settings#applyTo} calls the setter
  * @param errorNames the options that the library's errors name if this property is invalid
- * @param isLenient whether the starter continues if it is set on a client, or misspelt or invalid
- *     in an environment variable
  * @param conversion makes the setter's argument from the value and the builder's limits
  */
 public record Option(
@@ -29,7 +27,6 @@ public record Option(
     Format format,
     boolean isDirect,
     List<String> errorNames,
-    boolean isLenient,
     BiFunction<Object, StoreLimits, Object> conversion) {
 
   static Option option(String property, String setter, Format format, StoreKind... modes) {
@@ -40,7 +37,6 @@ public record Option(
         format,
         format != Format.SPRING,
         List.of(setter),
-        false,
         (value, limits) ->
             value instanceof List<?> items
                 ? items.stream().map(String::valueOf).toArray(String[]::new)
@@ -53,21 +49,15 @@ public record Option(
 
   /** For a setter that the builder's module calls, with its own types or several values. */
   Option indirect() {
-    return new Option(property, setter, modes, format, false, errorNames, isLenient, conversion);
+    return new Option(property, setter, modes, format, false, errorNames, conversion);
   }
 
   Option reportedAs(String... names) {
-    return new Option(
-        property, setter, modes, format, isDirect, List.of(names), isLenient, conversion);
-  }
-
-  /** For a name that released versions ignore in the environment, so applications may use it. */
-  Option lenient() {
-    return new Option(property, setter, modes, format, isDirect, errorNames, true, conversion);
+    return new Option(property, setter, modes, format, isDirect, List.of(names), conversion);
   }
 
   Option converted(BiFunction<Object, StoreLimits, Object> other) {
-    return new Option(property, setter, modes, format, isDirect, errorNames, isLenient, other);
+    return new Option(property, setter, modes, format, isDirect, errorNames, other);
   }
 
   public boolean covers(String name) {

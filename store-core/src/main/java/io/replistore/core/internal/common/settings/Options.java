@@ -62,24 +62,21 @@ public final class Options {
           option("tls.private-key", "tls", PATH, RAFT).indirect(),
           option("tls.trusted-ca", "tls", PATH, RAFT).indirect(),
           option("tls.bundle", "tls", SPRING, RAFT).reportedAs(),
-          option("zone", "zone", TEXT, RAFT).lenient(),
-          option("never-votes", "neverVotes", FLAG, RAFT).lenient(),
-          option("never-bootstraps", "neverBootstraps", FLAG, RAFT).lenient(),
-          option("autopilot-grace-period", "autopilotGracePeriod", DURATION, RAFT).lenient(),
+          option("zone", "zone", TEXT, RAFT),
+          option("never-votes", "neverVotes", FLAG, RAFT),
+          option("never-bootstraps", "neverBootstraps", FLAG, RAFT),
+          option("autopilot-grace-period", "autopilotGracePeriod", DURATION, RAFT),
           option("catch-up-timeout", "catchUpTimeout", DURATION, RAFT),
-          option("learners-max", "learnersMax", INT, RAFT).lenient(),
-          option("also-bind", "alsoBind", LIST, RAFT)
-              .indirect()
-              .reportedAs("bindHost", "bindPort")
-              .lenient(),
-          option("leader-lease-reads", "leaderLeaseReads", FLAG, RAFT).lenient(),
-          option("snapshot-entries", "snapshotEntries", LONG, RAFT).lenient(),
-          option("snapshot-log-bytes", "snapshotLogBytes", SIZE, RAFT).lenient(),
+          option("learners-max", "learnersMax", INT, RAFT),
+          option("also-bind", "alsoBind", LIST, RAFT).indirect().reportedAs("bindHost", "bindPort"),
+          option("leader-lease-reads", "leaderLeaseReads", FLAG, RAFT),
+          option("snapshot-entries", "snapshotEntries", LONG, RAFT),
+          option("snapshot-log-bytes", "snapshotLogBytes", SIZE, RAFT),
           option("reserves-for-long-keys", "reservesForLongKeys", FLAG, RAFT),
           option("revokes-predecessor-sessions", "revokesPredecessorSessions", FLAG, RAFT),
-          option("snapshot-bytes-per-second", "snapshotBytesPerSecond", SIZE, RAFT).lenient(),
-          option("rocks-db-memory-bytes", "rocksDbMemoryBytes", SIZE, RAFT).lenient(),
-          option("cache-bytes", "cacheBytes", SIZE, RAFT).lenient(),
+          option("snapshot-bytes-per-second", "snapshotBytesPerSecond", SIZE, RAFT),
+          option("rocks-db-memory-bytes", "rocksDbMemoryBytes", SIZE, RAFT),
+          option("cache-bytes", "cacheBytes", SIZE, RAFT),
 
           // Clients
           option("member", "name", TEXT, CLIENT).reportedAs(MEMBER_NAME),
@@ -146,8 +143,10 @@ public final class Options {
         .anyMatch(property -> Names.letters(property).equals(letters));
   }
 
-  public static boolean isLenient(String property) {
-    return TABLE.stream().anyMatch(option -> option.isLenient() && option.covers(property));
+  /** Whether {@code name}, in any spelling, starts with the property or section of a row. */
+  static boolean isInTable(String name) {
+    String letters = Names.letters(name);
+    return TABLE.stream().anyMatch(row -> letters.startsWith(Names.letters(row.property())));
   }
 
   /** The properties that may have caused an error about the library's option {@code name}. */

@@ -1,5 +1,6 @@
 package io.replistore.core.internal.common.settings;
 
+import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.internal.Names;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -20,11 +21,16 @@ final class SettingsLines {
       "a properties file has no sections as in YAML; write replistore.NAME=VALUE";
   private static final String NAME = "(replistore[._][\\w.-]+)";
   private static final Pattern OWN = Pattern.compile("(?i)\\P{ASCII}*+" + NAME);
-  private static final Pattern ASSIGNMENT = Pattern.compile("(?i)" + NAME + "\\h*+=");
 
   /** As in a shell script, a Dockerfile, a Compose file or JSON. */
-  private static final Pattern PREFIXED =
-      Pattern.compile("(?i)(?:(?:export|set|env|-)\\h++|\\$env:|(?=[\"']))[\"']?" + NAME);
+  private static final String LEAD = "(?:(?:export|set|env|-)\\h++|\\$env:|(?=[\"']))[\"']?";
+
+  private static final Pattern PREFIXED = Pattern.compile("(?i)" + LEAD + NAME);
+  private static final Pattern ASSIGNMENT =
+      Pattern.compile("(?i)(?:" + LEAD + ")?" + NAME + "[\"']?(?:\\h*+[=:]|\\h++\\w)");
+
+  /** A separator before the final backslash, which a Windows path does not have. */
+  private static final Pattern OPEN_END = Pattern.compile("(?:[,;=\\h]|\\\\n)\\\\$");
 
   private static final Pattern SECTION =
       Pattern.compile("(?i)(?:\"?replistore\"?\\h*+:\\h*+\\{?|\\[replistore])\\h*+(?:#.*)?");
@@ -60,15 +66,16 @@ final class SettingsLines {
     int section = -1;
     for (int i = 0; i < lines.size(); i++) {
       String line = lines.get(i).strip();
-      if (isBlankOrComment(line)) {
+      if (isBlankOrComment(line) || line.equals("\\")) {
         continue;
       }
       Matcher own = OWN.matcher(line);
       Matcher prefixed = PREFIXED.matcher(line);
       Matcher entry = ENTRY.matcher(line);
       Matcher inline = INLINE_SECTION.matcher(line);
+      int last = lastLine(i);
       if (own.lookingAt()) {
-        i = property(own.group(1), i);
+        property(own.group(1), i, last);
       } else if (prefixed.lookingAt()) {
         skip(prefixed.group(1), i, "start it with the name, or with an unindented \"export \"");
       } else if (inline.lookingAt()) {
@@ -80,6 +87,7 @@ final class SettingsLines {
       } else if (section >= 0 && !isIn(section, i)) {
         section = -1;
       }
+      i = last;
     }
   }
 
@@ -94,21 +102,38 @@ final class SettingsLines {
     return unread;
   }
 
-  /** Returns the index of the property's last line. */
-  private int property(String name, int first) {
-    numbers.put(Names.letters(name), first);
+  /** The index of the last line that continues {@code first}, or else {@code first}. */
+  private int lastLine(int first) {
     int last = first;
     while (isContinued(lines.get(last)) && last + 1 < lines.size()) {
       Matcher swallowed = ASSIGNMENT.matcher(lines.get(++last).strip());
-      if (swallowed.lookingAt()) {
-        skip(swallowed.group(1), last, "remove the backslash at the end of the line before it");
+      if (swallowed.lookingAt() && Options.isInTable(swallowed.group(1))) {
+        onSwallowed(swallowed.group(1), first, last);
       }
     }
+    return last;
+  }
+
+  /** An application may continue its value with such a line, as in the variables of a child. */
+  private void onSwallowed(String name, int first, int index) {
+    String remedy = "remove the backslash at the end of line " + index;
+    if (indentation(index) <= indentation(first)
+        || !OPEN_END.matcher(lines.get(index - 1)).find()) {
+      throw new InvalidConfigException(
+          name,
+          Typos.HIDDEN,
+          "in %s is read as part of the previous value; %s, double it if it ends a path, or join the two lines"
+              .formatted(place(index), remedy));
+    }
+    skip(name, index, remedy);
+  }
+
+  private void property(String name, int first, int last) {
+    numbers.put(Names.letters(name), first);
     int next = after(last);
     if (Options.has(name, Format.LIST) && isFurtherItem(first, last, next)) {
       skip(name, next, "write the list on one line, or end each line but the last with ,\\");
     }
-    return last;
   }
 
   /** Needs two signs of three, because db.address=host:port may follow a stray comma. */

@@ -9,8 +9,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.core.env.Environment;
 
 /** Separates the properties of a client from those of a member, and hides its password. */
@@ -18,8 +16,6 @@ public final class ClientProperties {
   public static final String SECTION = "replistore.client.";
   public static final String PASSWORD = Options.PASSWORD;
   public static final String HIDDEN = Typos.HIDDEN;
-
-  private static final Logger log = LoggerFactory.getLogger(ClientProperties.class);
 
   /** The properties of a member that have a counterpart in {@link #SECTION}. */
   private static final Pattern CONNECTION =
@@ -38,10 +34,6 @@ public final class ClientProperties {
     new TreeMap<>(texts)
         .forEach((property, text) -> {
           if (text.isEmpty() || Options.applies(property, StoreKind.CLIENT)) {
-            return;
-          }
-          if (Options.isLenient(property)) {
-            log.warn("ignoring {}, which is a property of a member", property);
             return;
           }
           Matcher connection = CONNECTION.matcher(property);

@@ -1,5 +1,6 @@
 package io.replistore.spring.internal.properties;
 
+import io.replistore.core.internal.common.settings.Option;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.core.internal.common.settings.Format;
 import io.replistore.core.internal.common.settings.Options;
@@ -10,20 +11,14 @@ import io.replistore.spring.internal.properties.ReplistoreProperties.WorkerStart
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -44,14 +39,12 @@ import org.springframework.util.unit.DataSize;
 public final class PropertyReader {
   static final String PREFIX = "replistore";
 
-  private static final Logger log = LoggerFactory.getLogger(PropertyReader.class);
-
   private final Binder binder;
   private final Iterable<ConfigurationPropertySource> sources;
   private final Map<String, String> written = new HashMap<>();
   private final Map<String, Object> normalized = new HashMap<>();
 
-  private PropertyReader(Environment environment) {
+  PropertyReader(Environment environment) {
     binder = Binder.get(environment);
     sources = ConfigurationPropertySources.get(environment);
   }
@@ -62,10 +55,6 @@ public final class PropertyReader {
    * @throws InvalidConfigException if one is unknown, malformed, or not for this mode
    */
   public static WrittenProperties read(Environment environment) {
-    return read(environment, Set.of());
-  }
-
-  private static WrittenProperties read(Environment environment, Set<String> ignored) {
     Map<String, Class<?>> types = new LinkedHashMap<>();
     collect(PREFIX, ReplistoreProperties.class, types);
     boolean isClient = ClientProperties.isClientMode(environment);
@@ -73,17 +62,7 @@ public final class PropertyReader {
       types.keySet().removeIf(name -> name.startsWith(ClientProperties.SECTION));
     }
     PropertyReader reader = new PropertyReader(environment);
-    Function<InvalidConfigException, WrittenProperties> retry =
-        failure -> read(environment, reader.ignore(failure, ignored));
-    try {
-      types.forEach((name, type) -> {
-        if (!ignored.contains(name)) {
-          reader.read(name, type);
-        }
-      });
-    } catch (InvalidConfigException e) {
-      return retry.apply(e);
-    }
+    types.forEach(reader::read);
     new UnknownProperties(types, reader.written.keySet()).check(reader.sources);
     if (isClient) {
       ClientProperties.rejectMemberProperties(reader.written);
@@ -91,34 +70,26 @@ public final class PropertyReader {
     ReplistoreProperties properties =
         new Binder(new MapConfigurationPropertySource(reader.normalized))
             .bindOrCreate(PREFIX, ReplistoreProperties.class);
-    return new WrittenProperties(properties, reader.written, retry);
+    return new WrittenProperties(properties, reader.written);
   }
 
-  /**
-   * Adds the property of {@code failure} if its variable may be meant for another program;
-   * otherwise throws {@code failure}.
-   */
-  private Set<String> ignore(InvalidConfigException failure, Set<String> ignored) {
-    String name = failure.option();
-    if (!Options.isLenient(name)
-        || ignored.contains(name)
-        || isSetByApplication(ConfigurationPropertyName.of(name))) {
-      throw failure;
-    }
-    log.warn(
-        "ignoring an invalid value in the environment or system properties: {}",
-        failure.getMessage());
-    Set<String> more = new HashSet<>(ignored);
-    more.add(name);
-    return more;
+  /** Whether {@code source} has the property, and its effective value is not empty. */
+  boolean isSetIn(ConfigurationPropertySource source, Option option) {
+    String property = option.property();
+    ConfigurationPropertyName name = ConfigurationPropertyName.of(property);
+    Optional<String> text =
+        option.format() == Format.LIST
+            ? list(property).map(items -> String.join(",", items))
+            : scalar(property);
+    return !ValueFormats.unquote(text.orElse("")).isEmpty()
+        && (has(source, name)
+            || (Options.MEMBER_LISTS.contains(property) && !keys(source, name).isEmpty()));
   }
 
-  private boolean isSetByApplication(ConfigurationPropertyName name) {
-    return StreamSupport.stream(sources.spliterator(), false)
-        .filter(source -> !UnknownProperties.isShared(source))
-        .anyMatch(source ->
-            source.getConfigurationProperty(name) != null
-                || source.getConfigurationProperty(name.append("[0]")) != null);
+  /** As a single value, or as a list with indexes. */
+  private static boolean has(ConfigurationPropertySource source, ConfigurationPropertyName name) {
+    return source.getConfigurationProperty(name) != null
+        || source.getConfigurationProperty(name.append("[0]")) != null;
   }
 
   /** The trimmed value of a single property; empty if it is unset or blank. */
@@ -221,8 +192,7 @@ public final class PropertyReader {
       if (!keys(source, name).isEmpty()) {
         return true;
       }
-      if (source.getConfigurationProperty(name) != null
-          || source.getConfigurationProperty(name.append("[0]")) != null) {
+      if (has(source, name)) {
         return false;
       }
     }

@@ -83,7 +83,7 @@ record UnknownProperties(Map<String, Class<?>> known, Set<String> set) {
             ? "needs replistore.mode=client; set that, or remove the property"
             : Typos.reason(spelling, closest),
         isShared(source) && !isOfTls,
-        !value.isBlank() && !set.contains(closest) && !Options.isLenient(closest));
+        !value.isBlank() && !set.contains(closest));
   }
 
   static boolean isShared(ConfigurationPropertySource source) {

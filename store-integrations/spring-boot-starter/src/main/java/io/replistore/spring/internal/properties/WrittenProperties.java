@@ -7,19 +7,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Function;
 
 /**
  * The bound properties with the text that the user wrote, so that errors can quote it.
  *
  * @param texts the value of each property that is set, even if it is empty
- * @param withoutVariable reads the properties again without the variable that caused a failure;
- *     throws the failure unless that variable may be meant for another program
  */
-public record WrittenProperties(
-    ReplistoreProperties bound,
-    Map<String, String> texts,
-    Function<InvalidConfigException, WrittenProperties> withoutVariable) {
+public record WrittenProperties(ReplistoreProperties bound, Map<String, String> texts) {
   public WrittenProperties {
     texts = new TreeMap<>(texts);
   }

@@ -12,16 +12,11 @@ import io.replistore.raft.internal.MemberOptions;
 import io.replistore.spring.RaftStoreCustomizer;
 import io.replistore.spring.internal.properties.ReplistoreProperties;
 import io.replistore.spring.internal.properties.WrittenProperties;
-import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Configures a member. Not a bean, because Spring would load the optional {@code store-raft}. */
 public final class MemberFactory {
-  private static final Logger log = LoggerFactory.getLogger(MemberFactory.class);
-
   private final WrittenProperties written;
   private final ReplistoreProperties properties;
   private final String applicationName;
@@ -44,16 +39,6 @@ public final class MemberFactory {
 
   /** The configuration of a replicated store. */
   public RaftStoreConfig configure(Stream<RaftStoreCustomizer> customizers) {
-    List<RaftStoreCustomizer> all = customizers.toList();
-    try {
-      return build(all);
-    } catch (InvalidConfigException e) {
-      return new MemberFactory(written.withoutVariable().apply(e), applicationName, bundles)
-          .configure(all.stream());
-    }
-  }
-
-  private RaftStoreConfig build(List<RaftStoreCustomizer> customizers) {
     written.requireExpanded(Options.ofBuilder(StoreKind.RAFT));
     written.requireExpanded("replistore.backup.");
     try {
@@ -98,11 +83,10 @@ public final class MemberFactory {
         .filter(peer -> peer.startsWith(own))
         .findFirst()
         .ifPresent(peer -> config.selfAddress(peer.substring(own.length())));
-    ReplistoreProperties.Tls tls = properties.tls();
-    bundles.forServer("replistore.", tls).map(TlsConfig::contexts).ifPresent(config::tls);
-    if (tls.hasFiles() && tls.certificate() == null) {
-      log.warn("replistore.tls.* is ignored because replistore.tls.certificate is not set");
-    }
+    bundles
+        .forServer("replistore.", properties.tls())
+        .map(TlsConfig::contexts)
+        .ifPresent(config::tls);
     new MemberOptions(config::discover, config::alsoBind, config::tls, config::restoreFrom)
         .apply(written.settings());
     return written.settings().applyTo(RaftStoreConfig.Builder.class, config, StoreLimits.DEFAULT);
