@@ -1,5 +1,8 @@
 package io.replistore.spring;
 
+import io.replistore.raft.internal.MemberOptions;
+import io.replistore.spring.internal.properties.ConditionalOnStore;
+import io.replistore.spring.internal.properties.Switch;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.error.AddressInUseException;
 import io.replistore.api.error.InvalidConfigException;
@@ -7,24 +10,21 @@ import io.replistore.gateway.EtcdGateway;
 import io.replistore.gateway.GatewayConfig;
 import io.replistore.gateway.GatewayTls;
 import io.replistore.raft.TlsConfig;
-import io.replistore.spring.internal.properties.PropertyConditions;
 import io.replistore.spring.internal.properties.ReplistoreProperties;
 import io.replistore.spring.internal.properties.WrittenProperties;
 import io.replistore.spring.internal.store.StoreFactory;
 import io.replistore.spring.internal.store.TlsBundles;
-import java.nio.file.Path;
-import org.jspecify.annotations.Nullable;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 
 /** Opens the etcd gateway. No other class may refer to {@code store-gateway}, which is optional. */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnClass(name = GatewayConfiguration.GATEWAY_CLASS)
-@Conditional(PropertyConditions.Gateway.class)
+// A client rejects these properties, and may lack the classes that a gateway needs.
+@ConditionalOnStore(with = Switch.GATEWAY, without = Switch.CLIENT)
 class GatewayConfiguration {
   static final String GATEWAY_CLASS = "io.replistore.gateway.EtcdGateway";
 
@@ -42,7 +42,7 @@ class GatewayConfiguration {
     written.requireExpanded(SECTION);
     ReplistoreProperties.Gateway properties = written.bound().gateway();
     try {
-      return EtcdGateway.open(store, config(written.bound(), replistoreFactory.bundles()));
+      return EtcdGateway.open(store, config(written, replistoreFactory.bundles()));
     } catch (InvalidConfigException e) {
       throw written.translate(e, SECTION);
     } catch (AddressInUseException e) {
@@ -51,7 +51,8 @@ class GatewayConfiguration {
     }
   }
 
-  static GatewayConfig config(ReplistoreProperties all, TlsBundles bundles) {
+  static GatewayConfig config(WrittenProperties written, TlsBundles bundles) {
+    ReplistoreProperties all = written.bound();
     ReplistoreProperties.Gateway properties = all.gateway();
     GatewayConfig.Builder config =
         GatewayConfig.builder().listen(properties.listen()).clientUrls(properties.clientUrls());
@@ -76,20 +77,9 @@ class GatewayConfiguration {
         .forServer(SECTION, tls)
         .ifPresent(contexts -> config.tls(new GatewayTls(contexts, true)));
     if (tls.hasFiles()) {
-      TlsConfig files =
-          TlsConfig.pemFiles(
-              required("certificate", tls.certificate()),
-              required("private-key", tls.privateKey()),
-              required("trusted-ca", tls.trustedCa()));
+      TlsConfig files = MemberOptions.pemFiles(written.settings(), "gateway.tls.").orElseThrow();
       config.tls(new GatewayTls(files::sslContext, true));
     }
     return config.build();
-  }
-
-  private static Path required(String name, @Nullable Path file) {
-    if (file == null) {
-      throw new InvalidConfigException(SECTION + "tls." + name, "", "must be set for TLS");
-    }
-    return file;
   }
 }

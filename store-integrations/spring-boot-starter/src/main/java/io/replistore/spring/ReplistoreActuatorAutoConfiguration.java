@@ -1,5 +1,7 @@
 package io.replistore.spring;
 
+import io.replistore.spring.internal.properties.ConditionalOnStore;
+import io.replistore.spring.internal.properties.Switch;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.config.MeterFilter;
 import io.micrometer.observation.ObservationRegistry;
@@ -20,7 +22,6 @@ import io.replistore.spring.internal.actuator.WebOperations;
 import io.replistore.spring.internal.config.StorePropertySource;
 import io.replistore.spring.internal.jobs.JobLifecycle;
 import io.replistore.spring.internal.jobs.Jobs;
-import io.replistore.spring.internal.properties.PropertyConditions;
 import io.replistore.spring.internal.store.StoreFactory;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.ObjectProvider;
@@ -31,7 +32,6 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
@@ -45,6 +45,7 @@ import org.springframework.core.env.Environment;
     after = ReplistoreAutoConfiguration.class,
     afterName =
         "org.springframework.boot.micrometer.observation.autoconfigure.ObservationAutoConfiguration")
+@ConditionalOnStore
 @ConditionalOnBean({ReplicatedStore.class, StoreFactory.class})
 public class ReplistoreActuatorAutoConfiguration {
   /** Called by Spring Boot. */
@@ -92,45 +93,10 @@ public class ReplistoreActuatorAutoConfiguration {
 
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnClass(name = "org.springframework.boot.actuate.endpoint.annotation.Endpoint")
-  @Conditional(PropertyConditions.Member.class)
   static class EndpointConfiguration {
+    /** Must be declared first, because an AOT build has the member's endpoint too. */
     @Bean
-    @ConditionalOnMissingBean
-    @ConditionalOnAvailableEndpoint(ReplistoreEndpoint.class)
-    ReplistoreEndpoint replistoreEndpoint(ReplicatedStore store, Jobs jobs) {
-      return new ReplistoreEndpoint(store.cluster(), new ApplicationState(store, jobs)::describe);
-    }
-
-    @Bean
-    @Conditional(PropertyConditions.MembershipAccess.class)
-    @ConditionalOnAvailableEndpoint(ReplistoreEndpoint.class)
-    MembershipOperations replistoreMembershipOperations(
-        ReplistoreEndpoint endpoint,
-        ReplicatedStore store,
-        Environment environment,
-        ObjectProvider<SanitizingFunction> functions) {
-      return new MembershipOperations(
-          endpoint, new AdminAccess(store, environment, functions), store.cluster());
-    }
-
-    /** Must be declared after the membership operations, which include these. */
-    @Bean
-    @Conditional(WebOperations.NoOtherExtension.class)
-    @ConditionalOnAvailableEndpoint(ReplistoreEndpoint.class)
-    WebOperations replistoreWebOperations(
-        ReplistoreEndpoint endpoint,
-        ReplicatedStore store,
-        Environment environment,
-        ObjectProvider<SanitizingFunction> functions) {
-      return new WebOperations(endpoint, new AdminAccess(store, environment, functions));
-    }
-  }
-
-  @Configuration(proxyBeanMethods = false)
-  @ConditionalOnClass(name = "org.springframework.boot.actuate.endpoint.annotation.Endpoint")
-  @Conditional(PropertyConditions.Client.class)
-  static class ClientEndpointConfiguration {
-    @Bean
+    @ConditionalOnStore(with = Switch.CLIENT)
     @ConditionalOnMissingBean(ReplistoreEndpoint.class)
     @ConditionalOnAvailableEndpoint(ClientEndpoint.class)
     ClientEndpoint replistoreClientEndpoint(ReplicatedStore store, Jobs jobs) {
@@ -139,6 +105,7 @@ public class ReplistoreActuatorAutoConfiguration {
     }
 
     @Bean
+    @ConditionalOnStore(with = Switch.CLIENT)
     @ConditionalOnBean(ClientEndpoint.class)
     @Conditional(WebOperations.NoOtherExtension.class)
     ClientExtension replistoreClientExtension(
@@ -150,11 +117,45 @@ public class ReplistoreActuatorAutoConfiguration {
 
     /** For {@code env} and {@code configprops}, which can be configured to show all values. */
     @Bean
+    @ConditionalOnStore(with = Switch.CLIENT)
     static SanitizingFunction replistorePasswordSanitizer() {
       return data ->
           data.getKey().replaceAll("[._-]", "").equalsIgnoreCase("replistoreClientPassword")
               ? data.withSanitizedValue()
               : data;
+    }
+
+    @Bean
+    @ConditionalOnStore(without = Switch.CLIENT)
+    @ConditionalOnMissingBean
+    @ConditionalOnAvailableEndpoint(ReplistoreEndpoint.class)
+    ReplistoreEndpoint replistoreEndpoint(ReplicatedStore store, Jobs jobs) {
+      return new ReplistoreEndpoint(store.cluster(), new ApplicationState(store, jobs)::describe);
+    }
+
+    @Bean
+    @ConditionalOnStore(with = Switch.MEMBERSHIP_ACCESS, without = Switch.CLIENT)
+    @ConditionalOnAvailableEndpoint(ReplistoreEndpoint.class)
+    MembershipOperations replistoreMembershipOperations(
+        ReplistoreEndpoint endpoint,
+        ReplicatedStore store,
+        Environment environment,
+        ObjectProvider<SanitizingFunction> functions) {
+      return new MembershipOperations(
+          endpoint, new AdminAccess(store, environment, functions), store.cluster());
+    }
+
+    /** The membership operations include these. */
+    @Bean
+    @ConditionalOnStore(without = {Switch.MEMBERSHIP_ACCESS, Switch.CLIENT})
+    @Conditional(WebOperations.NoOtherExtension.class)
+    @ConditionalOnAvailableEndpoint(ReplistoreEndpoint.class)
+    WebOperations replistoreWebOperations(
+        ReplistoreEndpoint endpoint,
+        ReplicatedStore store,
+        Environment environment,
+        ObjectProvider<SanitizingFunction> functions) {
+      return new WebOperations(endpoint, new AdminAccess(store, environment, functions));
     }
   }
 
@@ -170,7 +171,7 @@ public class ReplistoreActuatorAutoConfiguration {
 
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
-  @ConditionalOnProperty("management.endpoint.replistore.config-changes")
+  @ConditionalOnStore(with = Switch.CONFIG_CHANGES)
   static class ServletConfiguration {
     @Bean
     MalformedChanges replistoreMalformedChanges() {
@@ -180,7 +181,7 @@ public class ReplistoreActuatorAutoConfiguration {
 
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnClass(name = "org.springframework.boot.health.contributor.HealthIndicator")
-  @Conditional(PropertyConditions.Health.class)
+  @ConditionalOnStore(with = Switch.HEALTH)
   static class HealthConfiguration {
     @Bean
     @ConditionalOnMissingBean(name = "replistoreLivenessHealthIndicator")

@@ -1,5 +1,9 @@
 package io.replistore.spring;
 
+import io.replistore.spring.internal.properties.ConditionalOnStore;
+import io.replistore.spring.internal.properties.Switch;
+import io.replistore.spring.internal.properties.SwitchedBeans;
+import io.replistore.spring.internal.properties.MemoryMode;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.coordination.Coordination;
 import io.replistore.api.error.InvalidConfigException;
@@ -13,7 +17,6 @@ import io.replistore.spring.internal.jobs.JobPostProcessor;
 import io.replistore.spring.internal.jobs.Jobs;
 import io.replistore.spring.internal.jobs.OverdueRunInterrupter;
 import io.replistore.spring.internal.jobs.WorkerBeans;
-import io.replistore.spring.internal.properties.PropertyConditions;
 import io.replistore.spring.internal.properties.PropertyReader;
 import io.replistore.spring.internal.properties.ReplistoreProperties;
 import io.replistore.spring.internal.properties.WrittenProperties;
@@ -28,13 +31,11 @@ import org.springframework.beans.factory.support.MergedBeanDefinitionPostProcess
 import org.springframework.boot.LazyInitializationExcludeFilter;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Role;
@@ -54,6 +55,12 @@ import org.springframework.util.ClassUtils;
 public class ReplistoreAutoConfiguration {
   /** Called by Spring Boot. */
   public ReplistoreAutoConfiguration() {}
+
+  @Bean
+  @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+  static SwitchedBeans replistoreSwitchedBeans(Environment environment) {
+    return new SwitchedBeans(environment);
+  }
 
   /** Needed even without a store, or {@link OnLeader} methods would run on every instance. */
   @Bean
@@ -83,7 +90,7 @@ public class ReplistoreAutoConfiguration {
   }
 
   @Configuration(proxyBeanMethods = false)
-  @ConditionalOnProperty(name = "replistore.enabled", matchIfMissing = true)
+  @ConditionalOnStore
   @Import({PropertySourceConfiguration.class, GatewayConfiguration.class})
   static class StoreConfiguration {
     @Bean
@@ -110,7 +117,7 @@ public class ReplistoreAutoConfiguration {
     @Bean
     WrittenProperties replistoreWrittenProperties(Environment environment, ResourceLoader loader) {
       WrittenProperties written = PropertyReader.read(environment);
-      String gateway = PropertyConditions.Gateway.enabledBy(environment).orElse(null);
+      String gateway = Switch.gatewayEnabledBy(environment).orElse(null);
       if (gateway != null
           && !ClassUtils.isPresent(GatewayConfiguration.GATEWAY_CLASS, loader.getClassLoader())) {
         throw new InvalidConfigException(
@@ -142,7 +149,13 @@ public class ReplistoreAutoConfiguration {
     @Bean(destroyMethod = "close")
     @ConditionalOnMissingBean
     ReplicatedStore replistore(
-        StoreFactory replistoreFactory, ObjectProvider<RaftStoreCustomizer> customizers) {
+        StoreFactory replistoreFactory,
+        ObjectProvider<RaftStoreCustomizer> customizers,
+        ReplistoreProperties properties,
+        Environment environment) {
+      if (properties.mode() == ReplistoreProperties.Mode.MEMORY) {
+        MemoryMode.requireNotOverridden(environment);
+      }
       return replistoreFactory.open(customizers.orderedStream());
     }
 
@@ -204,7 +217,7 @@ public class ReplistoreAutoConfiguration {
     }
 
     @Bean
-    @Conditional(PropertyConditions.Registration.class)
+    @ConditionalOnStore(with = Switch.REGISTRATION)
     InstanceRegistration replistoreRegistration(
         ReplicatedStore store,
         ServiceRegistry registry,

@@ -7,7 +7,7 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.core.NeedsSockets;
 import io.replistore.gateway.EtcdGateway;
 import io.replistore.spring.internal.properties.PropertyReader;
-import io.replistore.spring.internal.properties.ReplistoreProperties;
+import io.replistore.spring.internal.properties.WrittenProperties;
 import io.replistore.spring.internal.store.TlsBundles;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -77,7 +77,7 @@ class GatewayPropertiesTest {
   void peerUrls_showWhetherTheMembersUseTls(String bundle, boolean usesTls) {
     MockEnvironment environment = new MockEnvironment();
     TestPropertyValues.of("replistore.tls.bundle=" + bundle).applyTo(environment);
-    ReplistoreProperties properties = PropertyReader.read(environment).bound();
+    WrittenProperties properties = PropertyReader.read(environment);
 
     assertThat(GatewayConfiguration.config(properties, new TlsBundles(() -> null)).peersUseTls())
         .isEqualTo(usesTls);

@@ -38,6 +38,8 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -104,10 +106,11 @@ class ReplistoreAutoConfigurationTest {
     }
   }
 
-  @Test
-  void enabled_false_createsNoBeans() {
+  @ParameterizedTest
+  @ValueSource(strings = {"false", "off", "0"})
+  void enabled_false_createsNoBeans(String value) {
     RUNNER
-        .withPropertyValues("replistore.enabled=false")
+        .withPropertyValues("replistore.enabled=" + value)
         .run(context -> assertThat(context).hasNotFailed().doesNotHaveBean(ReplicatedStore.class));
   }
 

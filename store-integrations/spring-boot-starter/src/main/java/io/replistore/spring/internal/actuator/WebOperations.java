@@ -1,5 +1,6 @@
 package io.replistore.spring.internal.actuator;
 
+import java.util.List;
 import io.replistore.spring.ReplistoreEndpoint;
 import java.util.Map;
 import java.util.Objects;
@@ -43,7 +44,10 @@ public class WebOperations extends AdminExtension {
     @Override
     public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
       ListableBeanFactory beans = Objects.requireNonNull(context.getBeanFactory());
+      // An AOT build has all of our extensions, of which the start keeps one.
+      List<String> own = List.of(beans.getBeanNamesForType(AdminExtension.class, true, false));
       return Stream.of(beans.getBeanNamesForType(Object.class, true, false))
+          .filter(name -> !own.contains(name))
           .map(name -> beans.findAnnotationOnBean(name, EndpointWebExtension.class, false))
           .noneMatch(found ->
               found != null
