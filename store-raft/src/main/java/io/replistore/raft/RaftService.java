@@ -10,6 +10,7 @@ import io.replistore.core.BackupFolder;
 import io.replistore.core.internal.common.settings.Settings;
 import io.replistore.core.internal.common.settings.SettingsReader;
 import io.replistore.core.internal.store.backup.format.BackupHeaders;
+import io.replistore.raft.internal.control.bootstrap.OwnBackups;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -88,7 +89,10 @@ public final class RaftService implements AutoCloseable {
       settings.required("backup.directory", Path.class, "backup.every");
     }
     Optional<ServiceGateway> gateway = ServiceGateway.of(settings);
-    RaftService service = new RaftService(RaftStore.open(config));
+    RaftService service =
+        new RaftService(
+            OwnBackups.whileOpening(
+                settings.get("backup.directory", Path.class), () -> RaftStore.open(config)));
     try {
       service.start(config, settings, gateway);
       return service;

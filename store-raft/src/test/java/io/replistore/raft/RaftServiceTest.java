@@ -9,11 +9,13 @@ import io.replistore.api.StoreLimits;
 import io.replistore.api.cluster.Alarm;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.RequestException;
+import io.replistore.core.BackupFolder;
 import io.replistore.core.LoopbackPorts;
 import io.replistore.core.NeedsSockets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -90,7 +92,7 @@ class RaftServiceTest {
   }
 
   @Test
-  void emptyBootstrap_besideEarlierBackups_warnsUntilTheyAreMoved() throws IOException {
+  void emptyBootstrap_earlierBackupsTurnUpLater_warnsUntilTheyAreMoved() throws IOException {
     String backups = "replistore.backup.directory=ROOT/backups replistore.backup.every=1s";
     try (RaftService lost = RaftService.open(file("lost", backups))) {
       lost.store().kv().put("key", "value");
@@ -109,8 +111,10 @@ class RaftServiceTest {
       earlier = files.toList();
     }
 
-    try (RaftService empty = RaftService.open(file("empty", backups))) {
+    try (RaftService empty = RaftService.open(file("empty", ""))) {
       ReplicatedStore store = empty.store();
+      BackupFolder folder = new BackupFolder(root.resolve("backups"));
+      store.maintenance().scheduleBackups(folder, o -> o.every(Duration.ofSeconds(1)));
       await().until(() -> store.status().alarms().contains(Alarm.DATA_SET_ASIDE));
       assertThat(store.cluster().isReady()).isTrue();
       assertThat(store.cluster().localHealth().reason()).contains("replistore.restore-from");

@@ -89,6 +89,10 @@ public interface Maintenance {
    * member with the same schedule, so that backups continue after a failover. Members may share the
    * {@code target}, which makes the newest backup easiest to find.
    *
+   * <p>Call it right after opening: a member without data then bootstraps no empty cluster while
+   * {@code target} has a backup with the cluster's name, or cannot be listed. A sole member on
+   * loopback has already bootstrapped by then.
+   *
    * <p>Each backup is verified by reading it back. Only then are older ones deleted according to
    * the retention policy, so the last good backup is never deleted. If a backup fails or is late,
    * {@link io.replistore.api.cluster.Alarm#NO_BACKUP} is raised, and the backup is retried.

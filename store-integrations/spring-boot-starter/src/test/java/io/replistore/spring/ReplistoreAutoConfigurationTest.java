@@ -15,6 +15,7 @@ import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.kv.KeyValueStore;
 import io.replistore.api.lease.Leases;
 import io.replistore.api.registry.ServiceRegistry;
 import io.replistore.core.BackupFolder;
@@ -195,6 +196,26 @@ class ReplistoreAutoConfigurationTest {
         .run(context -> {
           assertThat(context).hasNotFailed();
           await().until(() -> !new BackupFolder(backups).list().isEmpty());
+        });
+  }
+
+  @Test
+  void backup_directoryHasABackupOfThisCluster_waitsUntilItIsMoved() throws IOException {
+    Path backups = Files.createDirectory(directory.resolve("backups"));
+    Path backup = Files.createFile(backups.resolve("orders-20270101T000000.000Z.backup"));
+    alone(LoopbackPorts.free())
+        .withPropertyValues("replistore.backup.directory=" + backups)
+        .run(context -> {
+          KeyValueStore kv = context.getBean(ReplicatedStore.class).kv();
+          await()
+              .untilAsserted(() ->
+                  assertThatThrownBy(() -> kv.put("a", "1", o -> o.timeout(Duration.ofMillis(200))))
+                      .hasMessageContaining(backup.getFileName() + " in " + backups)
+                      .hasMessageContaining("replistore.restore-from"));
+
+          Files.delete(backup);
+
+          assertThat(kv.get("a").exists()).isFalse();
         });
   }
 

@@ -1,6 +1,7 @@
 package io.replistore.raft.internal;
 
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.backup.BackupTarget;
 import io.replistore.api.cluster.Alarm;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.CorruptionException;
@@ -32,6 +33,7 @@ import io.replistore.raft.internal.common.context.RaftThreads;
 import io.replistore.raft.internal.common.lifecycle.CloseDeadline;
 import io.replistore.raft.internal.common.lifecycle.Lifecycle;
 import io.replistore.raft.internal.common.lifecycle.Lifecycle.Event;
+import io.replistore.raft.internal.control.bootstrap.OwnBackups;
 import io.replistore.raft.internal.control.loop.MemberBase;
 import io.replistore.raft.internal.control.recovery.Recovery;
 import io.replistore.raft.internal.control.repair.PeerReports;
@@ -77,6 +79,7 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
   private final ThreadFailures failures = ThreadFailures.current();
   private final LocalAttributes attributes = new LocalAttributes();
   private final UsualCapacity capacity = new UsualCapacity();
+  private final Optional<BackupTarget> configuredTarget = OwnBackups.configured();
   private final Lifecycle lifecycle;
   private final StoreThreads threads;
   private final LessorLifecycle lessor;
@@ -96,6 +99,9 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
   /** Does nothing until the engine has been created. */
   private volatile Supplier<CompletableFuture<?>> compaction =
       () -> CompletableFuture.completedFuture(null);
+
+  /** Empty until the engine has been created. */
+  private volatile Supplier<List<BackupTarget>> scheduledTargets = List::of;
 
   /** What kept the disk or the state from opening. */
   private @Nullable CorruptionException damage;
@@ -147,6 +153,7 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
       assembly().start(damage);
       closer.add(cluster::close);
       store = newStore(onClose);
+      scheduledTargets = store::backupTargets;
       addLimited(supervisor::close);
       closer.add(failures::close);
       failures.stopBy(supervisor::onError);
@@ -237,6 +244,8 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
             lifecycle,
             capacity,
             () -> compaction.get(),
+            () ->
+                Stream.concat(configuredTarget.stream(), scheduledTargets.get().stream()).toList(),
             supervisor::onObsolete));
   }
 

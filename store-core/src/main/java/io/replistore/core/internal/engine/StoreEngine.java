@@ -1,6 +1,7 @@
 package io.replistore.core.internal.engine;
 
 import io.replistore.api.Revision;
+import io.replistore.api.backup.BackupTarget;
 import io.replistore.api.cluster.Cluster;
 import io.replistore.api.cluster.Monitoring;
 import io.replistore.api.cluster.PeerTraffic;
@@ -27,6 +28,7 @@ import io.replistore.core.internal.frontend.StoreSettings;
 import io.replistore.core.internal.recipes.session.SessionRegistry;
 import io.replistore.core.internal.store.codec.StoreMeta;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
@@ -188,6 +190,11 @@ public final class StoreEngine extends FrontendStore {
   @Override
   public Monitoring monitoring() {
     return new EngineMonitoring(state, backups, cluster, dependencies.metrics());
+  }
+
+  /** Where this member is scheduled to write backups. */
+  public List<BackupTarget> backupTargets() {
+    return backups.targets();
   }
 
   /** Called when a member has caught up, before its application receives this store. */

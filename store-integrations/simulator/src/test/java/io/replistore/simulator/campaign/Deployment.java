@@ -7,6 +7,8 @@ import io.replistore.simulator.Internals;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.SimulatedMember;
 import io.replistore.simulator.Simulation;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -96,6 +98,17 @@ final class Deployment {
 
   int founderCount() {
     return founders.size();
+  }
+
+  /** As an operator who wants an empty cluster. */
+  void deleteBackups() {
+    try {
+      for (String file : backups.list()) {
+        backups.delete(file);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** While false, {@code neverBootstraps} is not set. */

@@ -348,6 +348,9 @@ final class Disasters {
       voters.forEach(voter -> voter.disk().rollBack());
     } else {
       deployment.setBootstrapped(false);
+      if (deployment.plan.backsUp() && !deployment.plan.restores()) {
+        deployment.deleteBackups(); // The members would wait beside them.
+      }
       redeploy();
     }
     cluster.awaitHealthy();

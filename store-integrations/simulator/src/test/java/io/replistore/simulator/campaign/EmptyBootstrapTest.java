@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
-import io.replistore.api.admin.Problem;
 import io.replistore.api.backup.BackupSchedule;
 import io.replistore.api.cluster.Alarm;
+import io.replistore.api.cluster.MemberId;
 import io.replistore.core.BackupArchive;
 import io.replistore.core.NeedsProcesses;
 import io.replistore.simulator.Fault;
@@ -14,10 +14,10 @@ import io.replistore.simulator.Simulated;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.SimulatedMember;
 import io.replistore.simulator.Simulation;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** A cluster with backups, but without {@code restoreFrom}, loses all its disks. */
@@ -26,39 +26,54 @@ class EmptyBootstrapTest {
   private static final BackupSchedule SCHEDULE =
       BackupSchedule.DEFAULT.every(Duration.ofSeconds(5));
 
+  private volatile Predicate<MemberId> schedules = member -> true;
   private Deployment deployment;
   private ClusterOperator operator;
   private SimulatedCluster cluster;
 
   @Simulated(seeds = 1)
-  void allDisksLost_warns_andTheRemedyRestoresTheData(Simulation simulation) throws IOException {
-    deploy(simulation);
-    awaitBackupOf(operator.get(store -> store.kv().put("order", "paid").revision()));
-    operator.shutDown(cluster.members());
-    List<String> earlier = deployment.backups.list();
+  void allDisksLost_waits_andTheRemedyRestoresTheData(Simulation simulation) {
+    loseAllDisks(simulation);
 
-    cluster.members().forEach(member -> member.disk().lose());
+    cluster.members().forEach(SimulatedMember::restart);
+    cluster.members().forEach(member -> operator.until(member, EmptyBootstrapTest::namesTheRemedy));
+
+    operator.shutDown(cluster.members());
+    deployment.setOptions((name, config) -> config.restoreFrom(deployment.backups));
     operator.duringFaults(
         Duration.ofSeconds(4), () -> cluster.members().forEach(SimulatedMember::restart));
 
-    operator.until(cluster.leader(), EmptyBootstrapTest::namesTheRemedy);
-    operator.deployRolling();
-    operator.until(cluster.leader(), EmptyBootstrapTest::namesTheRemedy);
-
-    operator.shutDown(cluster.members());
-    cluster.members().forEach(member -> member.disk().lose());
-    for (String file : deployment.backups.list()) {
-      if (!earlier.contains(file)) {
-        deployment.backups.delete(file);
-      }
-    }
-    deployment.setOptions((name, config) -> config.restoreFrom(deployment.backups));
-    cluster.awaitHealthy();
-
     assertThat(operator.<Boolean>get(store -> store.kv().get("order").exists())).isTrue();
+    assertThat(operator.<Long>get(EmptyBootstrapTest::nextId)).isGreaterThan(100_000_000);
     awaitBackupOf(operator.get(store -> store.kv().put("order", "shipped").revision()));
     operator.onEach(
         store -> assertThat(store.status().alarms()).doesNotContain(Alarm.DATA_SET_ASIDE));
+  }
+
+  @Simulated(seeds = 1)
+  void oneMemberSeesTheBackups_allWait_untilTheyAreMovedAway(Simulation simulation) {
+    loseAllDisks(simulation);
+    SimulatedMember first = cluster.members().getFirst();
+    schedules = member -> member.name().equals(first.name());
+
+    cluster.members().forEach(SimulatedMember::restart);
+    operator.until(first, EmptyBootstrapTest::namesTheRemedy);
+    simulation.sleep(Duration.ofSeconds(15));
+    for (SimulatedMember member : cluster.members()) {
+      assertThat(member.call(() -> member.store().cluster().leader())).isEmpty();
+    }
+
+    deployment.deleteBackups();
+    cluster.awaitHealthy();
+    assertThat(operator.<Boolean>get(store -> store.kv().get("order").exists())).isFalse();
+  }
+
+  private void loseAllDisks(Simulation simulation) {
+    deploy(simulation);
+    var _ = operator.get(EmptyBootstrapTest::nextId);
+    awaitBackupOf(operator.get(store -> store.kv().put("order", "paid").revision()));
+    operator.shutDown(cluster.members());
+    cluster.members().forEach(member -> member.disk().lose());
   }
 
   private void deploy(Simulation simulation) {
@@ -68,7 +83,9 @@ class EmptyBootstrapTest {
             simulation,
             plan,
             store -> {
-              var _ = store.maintenance().scheduleBackups(deployment.backups, o -> SCHEDULE);
+              if (schedules.test(store.status().member())) {
+                var _ = store.maintenance().scheduleBackups(deployment.backups, o -> SCHEDULE);
+              }
             });
     deployment.setFounders(Stream.generate(deployment::add).limit(plan.voters()).toList());
     operator = new ClusterOperator(simulation, deployment, Runnable::run);
@@ -84,10 +101,11 @@ class EmptyBootstrapTest {
         store -> archive.clusters().stream().anyMatch(one -> !one.revision().isBefore(written)));
   }
 
+  private static long nextId(ReplicatedStore store) {
+    return store.coordination().sequence("ids").next();
+  }
+
   private static boolean namesTheRemedy(ReplicatedStore store) {
-    return store.coordination().admin().problems().stream()
-        .filter(problem -> problem.code().equals(Alarm.DATA_SET_ASIDE.name()))
-        .map(Problem::description)
-        .anyMatch(text -> text.contains("replistore.restore-from"));
+    return store.cluster().localHealth().reason().contains("replistore.restore-from");
   }
 }

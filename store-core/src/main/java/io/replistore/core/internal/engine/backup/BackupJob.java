@@ -386,6 +386,10 @@ final class BackupJob implements ScheduledBackups {
     return progress.status(ticker.nanos(), schedule.every(), creator.firstBackup().isOverdue());
   }
 
+  BackupTarget target() {
+    return target;
+  }
+
   boolean isClosed() {
     return isClosed;
   }

@@ -86,6 +86,10 @@ public final class BackupJobs implements AutoCloseable {
     return jobs.stream().map(BackupJob::status).toList();
   }
 
+  public List<BackupTarget> targets() {
+    return jobs.stream().map(BackupJob::target).toList();
+  }
+
   /** Stops all jobs. */
   @Override
   public void close() {

@@ -9,9 +9,11 @@ import io.replistore.raft.RaftStore;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.TlsConfig;
 import io.replistore.raft.internal.MemberOptions;
+import io.replistore.raft.internal.control.bootstrap.OwnBackups;
 import io.replistore.spring.RaftStoreCustomizer;
 import io.replistore.spring.internal.properties.ReplistoreProperties;
 import io.replistore.spring.internal.properties.WrittenProperties;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +33,8 @@ public final class MemberFactory {
 
   ReplicatedStore open(RaftStoreConfig config) {
     try {
-      return RaftStore.open(config);
+      return OwnBackups.whileOpening(
+          Optional.ofNullable(properties.backup().directory()), () -> RaftStore.open(config));
     } catch (InvalidConfigException e) {
       throw translate(e);
     }

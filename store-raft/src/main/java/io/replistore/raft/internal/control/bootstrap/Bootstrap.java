@@ -69,6 +69,9 @@ public final class Bootstrap {
 
     /** Stages the newest backup, and completes with its base; 0 if there is none. */
     CompletableFuture<Long> prepareBackup();
+
+    /** See {@link OwnBackups#obstacle}. */
+    Optional<String> ownBackups(Duration patience);
   }
 
   /**
@@ -203,7 +206,15 @@ public final class Bootstrap {
   }
 
   private Observation observation(long now) {
-    return evidence().after(Duration.ofNanos(now - attempt.beganNanos), needsLeader(now));
+    boolean mayStartEmpty =
+        lifecycle.state() == State.DECIDING
+            && attempt.seed == Seed.EMPTY
+            && settings.mayBootstrap();
+    return evidence()
+        .after(
+            Duration.ofNanos(now - attempt.beganNanos),
+            needsLeader(now),
+            mayStartEmpty ? node.ownBackups(Duration.ZERO) : Optional.empty());
   }
 
   private boolean needsLeader(long now) {

@@ -33,7 +33,8 @@ import java.util.stream.Stream;
  * a discovered address has not responded yet, or may have data      WAIT
  * the listening period is not over                                  WAIT
  * the backup target has not been read                               READ_BACKUP
- * another initial member is still at one of the last four rows      WAIT
+ * it would start empty, and may have scheduled backups              WAIT
+ * another initial member is still at one of the last five rows      WAIT
  * otherwise                                                         BOOTSTRAP
  * </pre>
  *
@@ -102,6 +103,7 @@ public final class BootstrapPolicy {
    * @param waited the time since this member was opened
    * @param listeningPeriod the time within which a running member contacts this one
    * @param needsLeader whether a request on an initial member has used up half of its timeout
+   * @param ownBackups see {@link OwnBackups#obstacle}
    */
   record Observation(
       Rule rule,
@@ -109,7 +111,8 @@ public final class BootstrapPolicy {
       Peers peers,
       Duration waited,
       Duration listeningPeriod,
-      boolean needsLeader) {
+      boolean needsLeader,
+      Optional<String> ownBackups) {
     private boolean hasWaited(Duration time) {
       return waited.compareTo(time) >= 0;
     }
@@ -151,6 +154,9 @@ public final class BootstrapPolicy {
       return new Decision(
           Action.READ_BACKUP, "this member has no data and is reading the target of restoreFrom");
     }
+    if (now.ownBackups().isPresent()) {
+      return new Decision(Action.WAIT, ownState(now) + " and " + now.ownBackups().get());
+    }
     List<String> preparing = founders(now, PREPARING::equals);
     if (!preparing.isEmpty()) {
       return new Decision(
@@ -189,7 +195,15 @@ public final class BootstrapPolicy {
   /** Whether the other initial members must not count on this one yet. */
   static boolean isPreparing(Observation now) {
     return forbidden(now.rule()).isEmpty()
-        && (now.seed() == Seed.PENDING || searching(now).isPresent());
+        && (now.seed() == Seed.PENDING || searching(now).isPresent() || holdsOthersBack(now));
+  }
+
+  /**
+   * Only a former leader may have backups, so the others wait with it. Members that start from a
+   * backup do not: they create no empty cluster, and this member joins theirs.
+   */
+  private static boolean holdsOthersBack(Observation now) {
+    return now.ownBackups().isPresent() && founders(now, OTHER_BACKUP::equals).isEmpty();
   }
 
   /** Backups can be compared only after this member has read its own. */

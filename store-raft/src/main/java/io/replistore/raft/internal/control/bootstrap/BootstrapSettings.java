@@ -38,6 +38,10 @@ record BootstrapSettings(
         config.restoreFrom().isPresent() && base == 0);
   }
 
+  boolean mayBootstrap() {
+    return rule != Rule.JOIN && rule != Rule.NEVER;
+  }
+
   /** Restoring a backup overrides {@code neverBootstraps}, which only forbids an empty cluster. */
   private static Rule rule(RaftStoreConfig config, Members members, long base) {
     if (members.founders().isEmpty()) {

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The table of peers as the input of {@link BootstrapPolicy}.
@@ -22,7 +23,7 @@ record Evidence(
   private static final String UNNAMED = "another instance";
 
   /** {@code needsLeader} is about this member's own requests. */
-  Observation after(Duration waited, boolean needsLeader) {
+  Observation after(Duration waited, boolean needsLeader, Optional<String> ownBackups) {
     // Read first: a result that arrives in between must not look like one without addresses.
     boolean isPending = settings.probesDiscovered() && !members.addresses().hasDiscovered();
     Map<String, BootstrapReport> founders = new HashMap<>();
@@ -39,7 +40,8 @@ record Evidence(
         new BootstrapPolicy.Peers(founders, callers, discovered, isPending),
         waited,
         settings.listening().period(),
-        needsLeader || settings.founders().stream().anyMatch(id -> responses(id).needsLeader()));
+        needsLeader || settings.founders().stream().anyMatch(id -> responses(id).needsLeader()),
+        ownBackups);
   }
 
   List<String> discovered() {

@@ -10,6 +10,7 @@ import io.replistore.raft.internal.common.lifecycle.Lifecycle;
 import io.replistore.raft.internal.common.peers.KnownPeers;
 import io.replistore.raft.internal.control.loop.MemberBase;
 import io.replistore.raft.internal.io.jraft.MemberDisk;
+import java.time.Duration;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,6 +21,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class MemberStart {
   private static final Logger log = LoggerFactory.getLogger(MemberStart.class);
+
+  /** How long opening waits for a backup target. {@link Bootstrap} waits for a slower one. */
+  private static final Duration LISTING_WAIT = Duration.ofSeconds(2);
 
   private final RaftStoreConfig config;
   private final Members members;
@@ -116,7 +120,8 @@ public final class MemberStart {
     return settings.rule() == BootstrapPolicy.Rule.ALONE
         && Listening.isLoopback(config)
         && config.discovery().isEmpty()
-        && !settings.hasBackupTarget();
+        && !settings.hasBackupTarget()
+        && launcher.ownBackups(LISTING_WAIT).isEmpty();
   }
 
   /** Returns whether the node has started. */

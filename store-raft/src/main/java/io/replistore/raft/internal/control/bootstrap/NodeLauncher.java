@@ -16,7 +16,9 @@ import io.replistore.raft.internal.control.recovery.StagedRestore;
 import io.replistore.raft.internal.io.disk.DirectoryDisk;
 import io.replistore.raft.internal.io.jraft.JRaftNode;
 import io.replistore.raft.internal.io.jraft.MemberDisk;
+import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +47,9 @@ public final class NodeLauncher implements Bootstrap.Node, AutoCloseable {
   private @Nullable StagedRestore staged;
 
   @GuardedBy("this")
+  private final OwnBackups ownBackups;
+
+  @GuardedBy("this")
   private boolean closed;
 
   /** Connects a node to the rest of its member. All methods block. */
@@ -69,6 +74,12 @@ public final class NodeLauncher implements Bootstrap.Node, AutoCloseable {
     this.disk = base.disk();
     this.clusterId = clusterId;
     this.wiring = wiring;
+    ownBackups =
+        new OwnBackups(
+            config.clusterName(),
+            base.backupTargets(),
+            base.storeThreads().callbacks(),
+            context.ticker());
   }
 
   /** Starts the node, unless the member has been closed. Blocks. */
@@ -89,6 +100,7 @@ public final class NodeLauncher implements Bootstrap.Node, AutoCloseable {
       return;
     }
     endStaging(start.usesStagedBackup());
+    ownBackups.reset();
     disk.noteIncarnation(start.incarnation());
     members.begin(start.incarnation());
     logStart(start);
@@ -150,6 +162,11 @@ public final class NodeLauncher implements Bootstrap.Node, AutoCloseable {
     return staged.prepare();
   }
 
+  @Override
+  public synchronized Optional<String> ownBackups(Duration patience) {
+    return closed ? Optional.of("is closing") : ownBackups.obstacle(patience);
+  }
+
   /** Throws if a backup cannot be staged on this member's disk. */
   DirectoryDisk requireDirectory() {
     if (disk instanceof DirectoryDisk directory) {
@@ -206,6 +223,7 @@ public final class NodeLauncher implements Bootstrap.Node, AutoCloseable {
   public synchronized void close() {
     closed = true;
     endStaging(false);
+    ownBackups.reset();
     JRaftNode running = started;
     if (running != null) {
       wiring.get().end(running);

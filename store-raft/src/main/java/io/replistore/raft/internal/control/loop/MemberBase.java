@@ -1,5 +1,6 @@
 package io.replistore.raft.internal.control.loop;
 
+import io.replistore.api.backup.BackupTarget;
 import io.replistore.api.error.MemberRemovedException;
 import io.replistore.core.internal.common.threads.StoreThreads;
 import io.replistore.core.internal.engine.state.LocalAttributes;
@@ -10,6 +11,7 @@ import io.replistore.raft.internal.data.leader.LessorLifecycle;
 import io.replistore.raft.internal.data.space.UsualCapacity;
 import io.replistore.raft.internal.io.MemberEnvironment;
 import io.replistore.raft.internal.io.jraft.MemberDisk;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -20,6 +22,7 @@ import java.util.function.Supplier;
  * @param threads run this incarnation's tasks
  * @param storeThreads run application code
  * @param compaction compacts the history if it is near a quota; never fails
+ * @param backupTargets where the member writes, or is configured to write, scheduled backups
  * @param onObsolete returns whether the member will repair itself
  */
 public record MemberBase(
@@ -33,4 +36,5 @@ public record MemberBase(
     Lifecycle lifecycle,
     UsualCapacity capacity,
     Supplier<CompletableFuture<?>> compaction,
+    Supplier<List<BackupTarget>> backupTargets,
     Predicate<MemberRemovedException> onObsolete) {}

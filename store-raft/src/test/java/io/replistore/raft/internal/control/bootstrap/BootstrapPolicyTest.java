@@ -10,6 +10,7 @@ import io.replistore.raft.internal.control.bootstrap.BootstrapPolicy.Seed;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.aggregator.ArgumentsAccessor;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -94,7 +95,8 @@ class BootstrapPolicyTest {
                 isPending),
             Duration.ofSeconds(row.getInteger(5)),
             LISTENING,
-            row.getString(6).equals("request"));
+            row.getString(6).equals("request"),
+            Optional.empty());
 
     assertThat(BootstrapPolicy.decide(observation).action()).isEqualTo(row.get(7, Action.class));
   }
@@ -110,7 +112,13 @@ class BootstrapPolicyTest {
     Peers peers = new Peers(peers("founder", others), Map.of(), Map.of(), false);
     Observation observation =
         new Observation(
-            Rule.ALL, Seed.RESTORED, peers, Duration.ofSeconds(seconds), LISTENING, false);
+            Rule.ALL,
+            Seed.RESTORED,
+            peers,
+            Duration.ofSeconds(seconds),
+            LISTENING,
+            false,
+            Optional.empty());
 
     assertThat(BootstrapPolicy.decide(observation).reason())
         .startsWith("this member was restored from a backup")
@@ -130,7 +138,8 @@ class BootstrapPolicyTest {
     Peers peers = new Peers(peers("founder", "READY " + missing), Map.of(), Map.of(), false);
 
     String reason =
-        BootstrapPolicy.decide(new Observation(rule, seed, peers, LISTENING, LISTENING, true))
+        BootstrapPolicy.decide(
+                new Observation(rule, seed, peers, LISTENING, LISTENING, true, Optional.empty()))
             .reason();
 
     assertThat(reason).contains("waiting for [founder1]", "start them");

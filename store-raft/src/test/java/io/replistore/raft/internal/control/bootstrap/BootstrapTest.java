@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class BootstrapTest {
@@ -303,6 +304,32 @@ class BootstrapTest {
 
     assertThat(node.withdrawals).isOne();
     assertThat(decisions).containsExactly(Incarnation.FIRST, Incarnation.FIRST);
+  }
+
+  @Test
+  void ownBackups_holdAllMembersBack_untilTheyAreGone() {
+    node.ownBackups = Optional.of("has a backup");
+    EmptyMember bootstrap = allAreNew(Listening.NONE);
+    bootstrap.onRequest(Duration.ofSeconds(5));
+    ticker.advance(Duration.ofMinutes(1));
+    assertThat(decisions).isEmpty();
+    assertThat(bootstrap.reason()).get().asString().contains("has a backup");
+    assertThat(bootstrap.header().isPreparing()).isTrue();
+
+    node.ownBackups = Optional.empty();
+    ticker.advance(Duration.ofSeconds(1));
+    assertThat(decisions).containsExactly(Incarnation.FIRST);
+  }
+
+  @Test
+  void ownBackups_majorityIsRestored_letsItStartAndJoins() {
+    node.ownBackups = Optional.of("has a backup");
+    EmptyMember bootstrap = bootstrap(Rule.ALL, 0);
+    bootstrap.onHeader(B, new MessageHeader(new ClusterId(6, false), false, 0, 9));
+    assertThat(bootstrap.header().isPreparing()).isFalse();
+
+    bootstrap.onHeader(B, new MessageHeader(new ClusterId(6, true), true, 1, 9));
+    assertThat(decisions).singleElement().matches(one -> one > Incarnation.FIRST);
   }
 
   @Test

@@ -1,5 +1,7 @@
 package io.replistore.raft.internal.control.bootstrap;
 
+import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -7,6 +9,7 @@ import java.util.function.Supplier;
 /** Records the decisions of a {@link Bootstrap}. */
 final class FakeNode implements Bootstrap.Node {
   private final Consumer<Bootstrap.Start> onStart;
+  Optional<String> ownBackups = Optional.empty();
   boolean hasEntries;
   int withdrawals;
   Supplier<CompletableFuture<Long>> backup = CompletableFuture::new;
@@ -34,6 +37,11 @@ final class FakeNode implements Bootstrap.Node {
   @Override
   public CompletableFuture<Long> prepareBackup() {
     return backup.get();
+  }
+
+  @Override
+  public Optional<String> ownBackups(Duration patience) {
+    return ownBackups;
   }
 
   @Override
