@@ -3,7 +3,7 @@ package io.replistore.core;
 import io.replistore.api.backup.BackupTarget;
 import io.replistore.core.internal.store.backup.BackupFile;
 import io.replistore.core.internal.store.storage.FileRetries;
-import io.replistore.core.internal.store.storage.OwnerOnly;
+import io.replistore.core.internal.store.storage.PrivateFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -48,7 +48,7 @@ public final class BackupFolder implements BackupTarget {
 
   @Override
   public void write(String name, Content content) throws IOException {
-    OwnerOnly.createDirectory(directory);
+    PrivateFiles.createBackupDirectory(directory);
     BackupFile.deleteAbandoned(directory);
     BackupFile.write(
         directory.resolve(name),

@@ -3,6 +3,7 @@ package io.replistore.raft.testing;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.StorageException;
 import io.replistore.core.internal.store.storage.DurableFiles;
+import io.replistore.core.internal.store.storage.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,11 +58,11 @@ final class ClusterDirectory implements AutoCloseable {
 
   /** Opens a cluster on disk, whose name and size are stored in a file of its directory. */
   private static ClusterDirectory onDisk(Path root, int size) throws IOException {
-    Files.createDirectories(root);
+    PrivateFiles.createDataDirectory(root);
     Path file = root.resolve("CLUSTER");
     if (!Files.exists(file)) {
       String drawn = UUID.randomUUID().toString().substring(0, 8);
-      Files.writeString(file, PREFIX + drawn + " " + size);
+      Files.writeString(PrivateFiles.createFile(file), PREFIX + drawn + " " + size);
     }
     String[] found = Files.readString(file).split(" ", 2);
     if (found.length < 2 || !found[1].equals(Integer.toString(size))) {

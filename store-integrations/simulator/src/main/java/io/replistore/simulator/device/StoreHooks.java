@@ -63,6 +63,12 @@ public final class StoreHooks {
     return SystemHooks.disk() instanceof Drive ? "ext4" : null;
   }
 
+  /** A kill closes the files of a simulated process, but would miss a native descriptor. */
+  @Hook(value = AFTER, type = "io.replistore.raft.internal.io.disk.DescriptorLock")
+  public static boolean isUnavailable(boolean isUnavailable) {
+    return isUnavailable || Task.current() != null;
+  }
+
   private static @Nullable Volume volume() {
     return SystemHooks.disk() instanceof Drive drive ? drive.volume() : null;
   }

@@ -2,7 +2,7 @@ package io.replistore.core.internal.store.backup;
 
 import io.replistore.core.internal.store.storage.DurableFiles;
 import io.replistore.core.internal.store.storage.FileRetries;
-import io.replistore.core.internal.store.storage.OwnerOnly;
+import io.replistore.core.internal.store.storage.PrivateFiles;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.FileChannel;
@@ -63,7 +63,7 @@ public final class BackupFile {
           FileChannel.open(
               part,
               Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-              OwnerOnly.file(part))) {
+              PrivateFiles.ofBackup(part))) {
         result = content.writeTo(new SyncedOutput(channel));
         channel.force(true);
       }

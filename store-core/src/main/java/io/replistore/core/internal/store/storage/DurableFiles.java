@@ -56,9 +56,10 @@ public final class DurableFiles {
     }
   }
 
-  /** Creates {@code directory} and any missing parents, and makes their names durable. */
+  /** Durably creates {@code directory} and any missing parents, inside a data directory. */
   public static void createDirectories(Path directory) throws IOException {
-    createDirectories(directory.toAbsolutePath(), DurableFiles::syncDirectory);
+    createDirectories(
+        directory.toAbsolutePath(), PrivateFiles::createDirectory, DurableFiles::syncDirectory);
   }
 
   /** Fsyncs a directory. */
@@ -67,13 +68,19 @@ public final class DurableFiles {
     void accept(Path directory) throws IOException;
   }
 
-  static void createDirectories(Path directory, Sync sync) throws IOException {
+  /** Creates one directory. */
+  @FunctionalInterface
+  interface Creation {
+    void create(Path directory) throws IOException;
+  }
+
+  static void createDirectories(Path directory, Creation creation, Sync sync) throws IOException {
     Path parent = directory.getParent();
     if (parent == null || Files.isDirectory(directory)) {
       return;
     }
-    createDirectories(parent, sync);
-    Files.createDirectories(directory);
+    createDirectories(parent, creation, sync);
+    creation.create(directory);
     sync.accept(parent);
   }
 
@@ -83,7 +90,7 @@ public final class DurableFiles {
    */
   public static void replace(Path file, byte[] content) throws IOException {
     Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
-    Files.write(temporary, content);
+    Files.write(PrivateFiles.createFile(temporary), content);
     syncFile(temporary);
     FileRetries.SYSTEM.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
     syncDirectory(Objects.requireNonNull(file.toAbsolutePath().getParent(), "a parent directory"));

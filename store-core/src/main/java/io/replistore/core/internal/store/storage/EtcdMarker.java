@@ -1,9 +1,8 @@
 package io.replistore.core.internal.store.storage;
 
-import static java.nio.file.StandardOpenOption.CREATE_NEW;
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import java.io.IOException;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -33,10 +32,9 @@ public final class EtcdMarker {
 
   /** Creates the file in {@code directory}, unless it exists. */
   public static void write(Path directory) throws IOException {
-    try {
-      Files.writeString(directory.resolve(NAME), EXPLANATION, CREATE_NEW);
-    } catch (FileAlreadyExistsException e) {
-      // From an earlier start or restore.
+    Path file = directory.resolve(NAME);
+    if (!Files.exists(file, NOFOLLOW_LINKS)) {
+      Files.writeString(PrivateFiles.createFile(file), EXPLANATION);
     }
   }
 }

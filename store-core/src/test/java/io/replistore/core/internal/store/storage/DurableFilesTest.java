@@ -25,6 +25,7 @@ class DurableFilesTest {
 
     DurableFiles.createDirectories(
         deepest,
+        Files::createDirectory,
         parent -> {
           try (var children = Files.list(parent)) {
             assertThat(children).hasSize(1);
@@ -40,7 +41,7 @@ class DurableFilesTest {
   void createDirectories_alreadyExists_syncsNothing() throws IOException {
     List<Path> synced = new ArrayList<>();
 
-    DurableFiles.createDirectories(root, synced::add);
+    DurableFiles.createDirectories(root, Files::createDirectory, synced::add);
 
     assertThat(synced).isEmpty();
   }

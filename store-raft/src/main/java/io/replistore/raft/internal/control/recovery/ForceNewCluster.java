@@ -19,6 +19,7 @@ import io.replistore.core.internal.store.members.MemberEntry;
 import io.replistore.core.internal.store.members.MemberTable;
 import io.replistore.core.internal.store.storage.DurableFiles;
 import io.replistore.core.internal.store.storage.OrderedStorage;
+import io.replistore.core.internal.store.storage.PrivateFiles;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.common.wire.ClusterId;
 import io.replistore.raft.internal.io.disk.ClosedDirectory;
@@ -225,7 +226,7 @@ public final class ForceNewCluster {
   private static Path within(Path directory) throws IOException {
     Path temporary = directory.resolve("recovery.tmp");
     DurableFiles.deleteTree(temporary);
-    return Files.createDirectory(temporary);
+    return PrivateFiles.createDirectory(temporary);
   }
 
   /** Runs {@code use} on a temporary copy of {@code directory}, which stays locked meanwhile. */

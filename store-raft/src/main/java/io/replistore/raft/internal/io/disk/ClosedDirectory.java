@@ -3,6 +3,7 @@ package io.replistore.raft.internal.io.disk;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.InvalidConfigException;
+import io.replistore.core.internal.store.storage.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
@@ -44,7 +45,7 @@ public final class ClosedDirectory implements AutoCloseable {
     DirectoryReplacement.complete(root);
 
     DirectoryDisk.Owner owner = owner();
-    Files.createDirectories(copy);
+    PrivateFiles.createDirectory(copy);
     copyTree(DataDirectory.FILLING, copy);
     for (String name : DataDirectory.CONTENT) {
       copyTree(name, copy);
@@ -77,7 +78,7 @@ public final class ClosedDirectory implements AutoCloseable {
 
   private static void copyFile(Path file, Path to) throws IOException {
     if (Files.isDirectory(file)) {
-      Files.createDirectories(to);
+      PrivateFiles.createDirectory(to);
       return;
     }
     if (file.toString().endsWith(".sst")) {

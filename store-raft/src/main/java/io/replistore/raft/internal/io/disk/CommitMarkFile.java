@@ -6,6 +6,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.core.internal.common.time.LogThrottle;
 import io.replistore.core.internal.store.storage.DurableFiles;
+import io.replistore.core.internal.store.storage.PrivateFiles;
 import io.replistore.raft.internal.io.jraft.AppliedEntry;
 import io.replistore.raft.internal.io.jraft.CommitMarks;
 import java.io.IOException;
@@ -138,10 +139,7 @@ final class CommitMarkFile implements CommitMarks.Storage {
     }
     try {
       if (channel == null || !channel.isOpen()) {
-        if (!Files.isDirectory(directory)) {
-          // Without its parents: a data directory that was deleted must not come back.
-          Files.createDirectory(directory);
-        }
+        PrivateFiles.createDirectory(directory);
         channel = FileChannel.open(file, CREATE, WRITE);
       }
       byte[] bytes = encode(marks);

@@ -10,6 +10,7 @@ import io.replistore.core.internal.store.members.Incarnation;
 import io.replistore.core.internal.store.storage.DurableFiles;
 import io.replistore.core.internal.store.storage.EtcdMarker;
 import io.replistore.core.internal.store.storage.FileRetries;
+import io.replistore.core.internal.store.storage.PrivateFiles;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.common.wire.ClusterId;
 import io.replistore.raft.internal.io.jraft.DataMarks;
@@ -147,7 +148,7 @@ public final class DamagedDirectory {
       if (!isMoving()) {
         begin(!isCovered(revision, clusterRevision));
       }
-      Files.createDirectories(aside);
+      PrivateFiles.createDirectory(aside);
       boolean mustKeep = mustKeep(aside) || mustKeep(root);
       for (String part : PARTS) {
         move(root.resolve(part), aside.resolve(part), mustKeep);
@@ -228,7 +229,7 @@ public final class DamagedDirectory {
   }
 
   private static void moveContent(Path from, Path to, boolean mustKeep) throws IOException {
-    Files.createDirectories(to);
+    PrivateFiles.createDirectory(to);
     List<Path> children;
     try (Stream<Path> listed = Files.list(from)) {
       children = listed.filter(child -> !child.endsWith("lost+found")).toList();

@@ -14,7 +14,7 @@ import io.replistore.api.error.UnsupportedFormatException;
 import io.replistore.core.internal.store.members.ClusterVersion;
 import io.replistore.core.internal.store.storage.DurableFiles;
 import io.replistore.core.internal.store.storage.FileRetries;
-import io.replistore.core.internal.store.storage.OwnerOnly;
+import io.replistore.core.internal.store.storage.PrivateFiles;
 import io.replistore.core.internal.store.storage.rocksdb.NativePaths;
 import io.replistore.raft.internal.common.identity.ClusterIdGuard;
 import io.replistore.raft.internal.common.wire.ClusterId;
@@ -28,6 +28,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The directory of one member, held by a lock while the store is open:
@@ -50,6 +52,7 @@ import java.util.stream.Stream;
  * record or note something throw {@link StorageException} if IDENTITY cannot be written.
  */
 final class DataDirectory implements AutoCloseable {
+  private static final Logger log = LoggerFactory.getLogger(DataDirectory.class);
   private static final long IDENTITY_BYTES_MAX = 4_096;
 
   /** A marker file that exists while the content is incomplete. */
@@ -57,6 +60,18 @@ final class DataDirectory implements AutoCloseable {
 
   /** The names of the subdirectories and files with a member's data; IDENTITY is the last. */
   static final List<String> CONTENT = List.of("log", "meta", "snapshot", "state", "IDENTITY");
+
+  /** The other entries that outlast a start. */
+  private static final List<String> OTHER_ENTRIES =
+      List.of(
+          "staging",
+          KeptData.NAME,
+          DamagedDirectory.ASIDE,
+          DirectoryReplacement.OLD,
+          "recovery.tmp",
+          "REPAIRS",
+          DirectoryLock.PROCESSES,
+          DirectoryLock.JVM);
 
   /** A staged directory while its content is moved into place. */
   private static final String ADOPTED = "adopted";
@@ -115,11 +130,6 @@ final class DataDirectory implements AutoCloseable {
    * @throws InvalidConfigException if the directory contains data or cannot be written
    */
   static DataDirectory fill(Path root, String cluster, MemberId member) {
-    try {
-      OwnerOnly.createDirectory(root); // The directory will hold all of the backup.
-    } catch (IOException e) {
-      throw unusable(root, e);
-    }
     return take(
         root,
         directory -> {
@@ -138,7 +148,7 @@ final class DataDirectory implements AutoCloseable {
 
   private static DataDirectory take(Path root, Identification identification) {
     try {
-      DurableFiles.createDirectories(root);
+      PrivateFiles.createDataDirectory(root);
       NativePaths.check(root.toAbsolutePath());
       DataDirectory directory = new DataDirectory(root, DirectoryLock.take(root));
       try {
@@ -146,6 +156,7 @@ final class DataDirectory implements AutoCloseable {
         DirectoryReplacement.complete(root);
         identification.accept(directory);
         directory.createParts();
+        directory.closeToOthers();
         return directory;
       } catch (IOException | RuntimeException | Error e) {
         directory.close();
@@ -320,6 +331,24 @@ final class DataDirectory implements AutoCloseable {
         throw new CorruptionException("expected a directory, but found a file: " + part);
       }
       DurableFiles.createDirectories(part);
+    }
+  }
+
+  /**
+   * The root keeps its mode: it may be a mount point, or hold files of the application. A failure
+   * does not stop the member, whose user may have changed, or whose file system may have no modes.
+   */
+  private void closeToOthers() {
+    List<String> failures = new ArrayList<>();
+    for (String name : Stream.concat(CONTENT.stream(), OTHER_ENTRIES.stream()).toList()) {
+      try {
+        PrivateFiles.closeToOthers(root.resolve(name));
+      } catch (IOException e) {
+        failures.add(name);
+      }
+    }
+    if (!failures.isEmpty()) {
+      log.warn("cannot remove the access of other users path={} entries={}", root, failures);
     }
   }
 

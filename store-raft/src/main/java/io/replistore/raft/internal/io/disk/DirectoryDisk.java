@@ -10,6 +10,7 @@ import io.replistore.core.internal.store.members.Incarnation;
 import io.replistore.core.internal.store.storage.DurableFiles;
 import io.replistore.core.internal.store.storage.FileRetries;
 import io.replistore.core.internal.store.storage.OrderedStorage;
+import io.replistore.core.internal.store.storage.PrivateFiles;
 import io.replistore.core.internal.store.storage.Table;
 import io.replistore.core.internal.store.storage.rocksdb.RocksDbOptions;
 import io.replistore.core.internal.store.storage.rocksdb.RocksDbStorage;
@@ -142,7 +143,8 @@ public final class DirectoryDisk implements MemberDisk {
 
   /** Creates an empty directory for {@link #adopt}. The next open deletes the directory. */
   public Path newStagingDirectory() throws IOException {
-    return Files.createTempDirectory(Files.createDirectories(directory.stagingDirectory()), "");
+    return PrivateFiles.createUniqueDirectory(
+        PrivateFiles.createDirectory(directory.stagingDirectory()));
   }
 
   /** Identifies the backup that was restored into {@code restored}. */
@@ -432,7 +434,7 @@ public final class DirectoryDisk implements MemberDisk {
   public void keepState(Consumer<Path> checkpoint, long revision) {
     try {
       Path copy = newStagingDirectory();
-      checkpoint.accept(Files.createDirectory(copy.resolve("state")).resolve("db"));
+      checkpoint.accept(PrivateFiles.createDirectory(copy.resolve("state")).resolve("db"));
       Files.writeString(copy.resolve("IDENTITY"), directory.identity().withoutIndex().text());
       DurableFiles.syncTree(copy);
       new KeptData(directory.root()).add(copy, revision);

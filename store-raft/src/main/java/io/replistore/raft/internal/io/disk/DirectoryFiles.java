@@ -3,7 +3,7 @@ package io.replistore.raft.internal.io.disk;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.replistore.core.internal.store.storage.DurableFiles;
-import io.replistore.core.internal.store.storage.OwnerOnly;
+import io.replistore.core.internal.store.storage.PrivateFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -94,7 +94,7 @@ final class DirectoryFiles {
 
   /** Writes IDENTITY if it is missing, unless it would describe the files of another directory. */
   void recreate() throws IOException {
-    OwnerOnly.createDirectory(directory.root());
+    PrivateFiles.createDataDirectory(directory.root());
 
     if (Files.notExists(identity) && !isReplaced()) {
       DurableFiles.replace(identity, directory.identity().text().getBytes(UTF_8));

@@ -7,6 +7,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.core.internal.common.duty.DutyStorage;
 import io.replistore.core.internal.store.storage.DurableFiles;
+import io.replistore.core.internal.store.storage.PrivateFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -76,10 +77,7 @@ final class DutyFile implements DutyStorage {
   }
 
   private void write(String text) throws IOException {
-    if (!Files.isDirectory(directory)) {
-      // Without its parents: a data directory that was deleted must not come back.
-      Files.createDirectory(directory);
-    }
+    PrivateFiles.createDirectory(directory);
     String sealed = Checksums.seal(text);
     Files.writeString(file, sealed + " ".repeat(BYTES - sealed.length()), CREATE, WRITE);
   }

@@ -31,7 +31,7 @@ record LockIdentity(String lock, String process) {
       throw new IOException("the file system \"" + type + "\" is not known to be local");
     }
     try {
-      // Reading attributes does not open the file, which would release the lock.
+      // Reading attributes does not open the file, which could release the lock.
       Path file = root.resolve(DirectoryLock.PROCESSES);
       long device = (Long) Files.getAttribute(file, "unix:dev");
       long inode = (Long) Files.getAttribute(file, "unix:ino");

@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.lease.LeaseId;
+import io.replistore.core.internal.store.storage.PrivateFiles;
 import io.replistore.raft.internal.common.wire.ClusterId;
 import io.replistore.raft.internal.io.jraft.SessionStorage;
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
@@ -61,10 +61,7 @@ final class SessionFile implements SessionStorage {
   public synchronized Map<LeaseId, Duration> open() throws IOException {
     LockIdentity identity = identifier.of(directory.root());
     Path staging = directory.stagingDirectory();
-    if (!Files.isDirectory(staging)) {
-      // Without its parents: a data directory that was deleted must not come back.
-      Files.createDirectory(staging);
-    }
+    PrivateFiles.createDirectory(staging);
     RandomAccessFile file = new RandomAccessFile(staging.resolve(NAME).toFile(), "rw");
     opened = new Opened(file, identity);
     byte[] content = new byte[(int) Math.min(file.length(), BYTES_MAX)];

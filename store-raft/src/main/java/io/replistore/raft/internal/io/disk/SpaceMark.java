@@ -1,5 +1,6 @@
 package io.replistore.raft.internal.io.disk;
 
+import io.replistore.core.internal.store.storage.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,10 +33,7 @@ public final class SpaceMark {
   public void record(boolean holds) {
     try {
       if (holds && !isRecorded) {
-        if (!Files.isDirectory(file.resolveSibling(""))) {
-          // Without its parents: a data directory that was deleted must not come back.
-          Files.createDirectory(file.resolveSibling(""));
-        }
+        PrivateFiles.createDirectory(file.resolveSibling(""));
         Files.write(file, new byte[0]);
       } else if (!holds && isRecorded) {
         Files.deleteIfExists(file);

@@ -1,5 +1,6 @@
 package io.replistore.raft.internal.io.disk;
 
+import io.replistore.core.internal.store.storage.PrivateFiles;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -75,10 +76,7 @@ public final class SpaceReserve {
 
   private void write(long chunks) throws IOException {
     Path staging = file.resolveSibling("");
-    if (!Files.isDirectory(staging)) {
-      // Without its parents: a data directory that was deleted must not come back.
-      Files.createDirectory(staging);
-    }
+    PrivateFiles.createDirectory(staging);
     byte[] chunk = new byte[CHUNK_BYTES];
     // Random, because a file system may compress or deduplicate.
     SplittableRandom random = new SplittableRandom();

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.replistore.core.internal.store.members.ClusterVersion;
 import io.replistore.core.internal.store.storage.DurableFiles;
+import io.replistore.core.internal.store.storage.PrivateFiles;
 import io.replistore.raft.internal.io.jraft.UpgradeStorage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,7 +36,7 @@ final class UpgradeFile implements UpgradeStorage {
 
   /** Marks a directory that this release has just created. Not worth a sync at startup. */
   void create() throws IOException {
-    Files.createDirectories(directory);
+    PrivateFiles.createDirectory(directory);
     Files.writeString(file, NEW);
     text = NEW;
   }
@@ -65,8 +66,7 @@ final class UpgradeFile implements UpgradeStorage {
   public void save(Duration elapsed) throws IOException {
     String next = Checksums.seal(FORMAT_LINE + "seconds=" + elapsed.toSeconds() + "\n");
     if (!Files.isDirectory(directory)) {
-      // Without its parents: a data directory that was deleted must not come back.
-      Files.createDirectory(directory);
+      PrivateFiles.createDirectory(directory);
       DurableFiles.syncNameIfPossible(directory);
     }
     DurableFiles.replace(file, next.getBytes(UTF_8));

@@ -2,6 +2,7 @@ package io.replistore.core.internal.store.storage.memory;
 
 import io.replistore.api.error.CorruptionException;
 import io.replistore.core.internal.store.storage.DurableFiles;
+import io.replistore.core.internal.store.storage.PrivateFiles;
 import io.replistore.core.internal.store.storage.Table;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -38,7 +39,7 @@ final class CheckpointFile {
   private CheckpointFile() {}
 
   static void write(MemoryState state, Path directory) throws IOException {
-    Files.createDirectory(directory);
+    PrivateFiles.createDirectory(directory);
     CRC32C checksum = new CRC32C();
     Path file = directory.resolve(FILE_NAME);
     try (CheckedOutputStream checked =

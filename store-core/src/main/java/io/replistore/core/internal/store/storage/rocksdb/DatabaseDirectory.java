@@ -5,6 +5,7 @@ import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import io.replistore.api.error.DataDirectoryInUseException;
 import io.replistore.core.internal.store.storage.DurableFiles;
 import io.replistore.core.internal.store.storage.FileRetries;
+import io.replistore.core.internal.store.storage.PrivateFiles;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.FileChannel;
@@ -112,7 +113,7 @@ final class DatabaseDirectory implements AutoCloseable {
     DurableFiles.deleteTree(next);
     DurableFiles.deleteTree(last);
     DurableFiles.deleteTree(runs);
-    Files.createDirectories(live);
+    PrivateFiles.createDirectory(live);
     DurableFiles.syncDirectory(root);
   }
 
@@ -131,7 +132,7 @@ final class DatabaseDirectory implements AutoCloseable {
 
   /** A path for a table file that is not yet ingested. The file is discarded after a crash. */
   Path newRunFile() throws IOException {
-    Files.createDirectories(runs);
+    PrivateFiles.createDirectory(runs);
     return runs.resolve(UUID.randomUUID() + TABLE_FILE_SUFFIX);
   }
 
@@ -165,7 +166,7 @@ final class DatabaseDirectory implements AutoCloseable {
   /** Builds the next database from the files of {@code checkpoint}, without modifying them. */
   void stage(Path checkpoint) throws IOException {
     DurableFiles.deleteTree(next);
-    Files.createDirectory(next);
+    PrivateFiles.createDirectory(next);
     try (Stream<Path> files = Files.list(checkpoint)) {
       for (Path file : files.toList()) {
         linkOrCopy(file, next.resolve(file.getFileName()));
