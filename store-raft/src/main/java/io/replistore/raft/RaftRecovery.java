@@ -45,8 +45,8 @@ public final class RaftRecovery {
   /**
    * Restores a backup into the data directory of an initial member (a founder) of a new cluster. Do
    * this with the same backup and options for every initial member, each with an empty directory,
-   * and then open them; they verify that they have the same data before they bootstrap. Members
-   * that join later need no backup.
+   * and then open them; they verify that they have the same data before they bootstrap. A majority
+   * of them is enough. Members that join later need no backup.
    *
    * <p>A directory counts as empty if no key was ever written to it, even if its member has
    * bootstrapped an empty cluster.

@@ -59,8 +59,7 @@ public final class ChangingCluster implements AutoCloseable {
     try {
       founders.keySet().forEach(this::start);
       open.get(names[0]).campaign(List.copyOf(open.values()));
-      // The others may bootstrap without a late member, which then becomes a voter only after a
-      // delay.
+      // A member that decides after the first commit joins, and becomes a voter only later.
       await().until(() -> all().stream().noneMatch(s -> s.status().role() == Role.LEARNER));
     } catch (RuntimeException e) {
       close();

@@ -14,6 +14,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,8 +28,7 @@ class HostilePeerTest {
     TcpCluster cluster = new TcpCluster(root, 3, o -> o.electionTimeout(Duration.ofMillis(200)));
     try (Hostile.Server hostile = new Hostile.Server(port(cluster, "c"), "c");
         cluster) {
-      cluster.start("a");
-      cluster.start("b");
+      cluster.bootstrap(List.of("a", "b"));
       cluster.leader();
       await()
           .ignoreExceptions()

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -68,10 +69,20 @@ class RaftStoreAddressTest {
 
   @Test
   void open_anotherMemberCannotBeResolved_works() {
-    List<Integer> ports = TcpCluster.freePorts(2);
+    List<Integer> ports = TcpCluster.freePorts(3);
     String a = "127.0.0.1:" + ports.get(0);
     String b = "127.0.0.1:" + ports.get(1);
-    String[] peers = {"a=" + a, "b=" + b, "c=no-such-host.invalid:7400"};
+    String c = "127.0.0.1:" + ports.get(2);
+    String[] peers = {"a=" + a, "b=" + b, "c=" + c};
+    try (ReplicatedStore first = RaftStore.open(config("a", a, peers).build());
+        ReplicatedStore second = RaftStore.open(config("b", b, peers).build());
+        ReplicatedStore third = RaftStore.open(config("c", c, peers).build())) {
+      await()
+          .until(() ->
+              Stream.of(first, second, third).allMatch(one -> one.cluster().health().isHealthy()));
+    }
+
+    peers[2] = "c=no-such-host.invalid:7400";
     try (ReplicatedStore first = RaftStore.open(config("a", a, peers).build());
         ReplicatedStore second = RaftStore.open(config("b", b, peers).build())) {
       await().ignoreExceptions().until(() -> second.kv().put("k", "v") != null);

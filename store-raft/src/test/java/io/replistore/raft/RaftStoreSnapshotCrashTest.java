@@ -95,8 +95,7 @@ class RaftStoreSnapshotCrashTest {
     TcpCluster cluster =
         new TcpCluster(root, 3, o -> o.snapshotEntries(SNAPSHOT_ENTRIES).requestTimeout(TIMEOUT));
     try (cluster) {
-      cluster.start("a");
-      cluster.start("b");
+      cluster.bootstrap(List.of("a", "b"));
       write(cluster.any(), 3 * SNAPSHOT_ENTRIES);
       cluster.awaitLogsTruncated();
 

@@ -17,6 +17,7 @@ import io.replistore.core.NeedsSockets;
 import io.replistore.core.internal.store.storage.DurableFiles;
 import io.replistore.raft.internal.io.ClusterName;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -220,17 +221,21 @@ class RaftStoreTcpTest {
 
   @Test
   @NeedsSockets
-  void majorityRestartsEmpty_memberWithTheOldData_doesNotJoinTheNewCluster() throws IOException {
+  void allRestartEmpty_memberReturnsWithItsOldData_doesNotJoinTheNewCluster() throws IOException {
     try (TcpCluster cluster = TcpCluster.open(root, 3)) {
       cluster.any().kv().put("old", "1");
       // A member that has seen no commit may follow any bootstrap.
       cluster.all().forEach(store -> store.kv().get("old"));
       cluster.names().forEach(cluster::stop);
-      for (String lost : List.of("a", "b")) {
-        DurableFiles.deleteTree(cluster.directory(lost));
-        cluster.start(lost);
-      }
-      await().ignoreExceptions().until(() -> cluster.get("a").kv().put("new", "1") != null);
+      Path old = Files.move(cluster.directory("c"), root.resolve("old"));
+      DurableFiles.deleteTree(cluster.directory("a"));
+      DurableFiles.deleteTree(cluster.directory("b"));
+      cluster.startAll();
+      cluster.get("a").kv().put("new", "1");
+      cluster.all().forEach(store -> store.kv().get("new"));
+      cluster.stop("c");
+      DurableFiles.deleteTree(cluster.directory("c"));
+      Files.move(old, cluster.directory("c"));
 
       ReplicatedStore c = cluster.start("c");
       await().until(() -> c.cluster().health().members().toString().contains("cluster ID"));

@@ -17,6 +17,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -65,15 +66,15 @@ class RaftStoreTlsTest {
 
   @Test
   void put_oneMemberHasAForgedCertificate_excludesThatMember() {
-    TcpCluster cluster = new TcpCluster(root, 3, RaftStoreTlsTest::withLongTimeouts);
+    TcpCluster cluster = new TcpCluster(root, 3, o -> withLongTimeouts(o).tls(MEMBER));
     RaftStoreConfig forger =
         cluster.config("c").tls(TestCertificates.config("forger", "ca")).build();
-    try (ReplicatedStore first = RaftStore.open(cluster.config("a").tls(MEMBER).build());
-        ReplicatedStore second = RaftStore.open(cluster.config("b").tls(MEMBER).build());
+    try (cluster;
         ReplicatedStore third = RaftStore.open(forger)) {
-      first.kv().put("k", "v");
+      cluster.bootstrap(List.of("a", "b"));
+      cluster.get("a").kv().put("k", "v");
 
-      assertThat(second.kv().get("k").utf8()).isEqualTo("v");
+      assertThat(cluster.get("b").kv().get("k").utf8()).isEqualTo("v");
       assertThatThrownBy(() -> third.kv().get("k", o -> o.timeout(Duration.ofSeconds(1))))
           .isInstanceOf(UnavailableException.class);
       await().until(() -> third.cluster().localHealth().state().equals("REJECTED"));

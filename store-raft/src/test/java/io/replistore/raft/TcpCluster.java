@@ -46,8 +46,7 @@ final class TcpCluster implements AutoCloseable {
     TcpCluster cluster = new TcpCluster(root, size, options);
     try {
       cluster.startAll();
-      // The others may bootstrap without a late member, which then becomes a voter only after a
-      // delay.
+      // A member that decides after the first commit joins, and becomes a voter only later.
       await().until(() -> cluster.all().stream().noneMatch(s -> s.status().role() == Role.LEARNER));
       return cluster;
     } catch (RuntimeException e) {
@@ -92,7 +91,7 @@ final class TcpCluster implements AutoCloseable {
     bootstrap(names());
   }
 
-  /** Like {@link #startAll}, but starts a majority, which does not wait for the other members. */
+  /** Like {@link #startAll}, but starts a majority, and forces it to bootstrap without the rest. */
   void bootstrap(List<String> members) {
     members.forEach(this::start);
     if (members.size() < addresses.size()) {
@@ -133,7 +132,7 @@ final class TcpCluster implements AutoCloseable {
     return any().cluster().leader().map(MemberId::name).orElseThrow();
   }
 
-  /** Without a request, a majority waits for the other initial members before it bootstraps. */
+  /** Without a request, an empty member listens longer for an existing cluster. */
   private static void needLeader(ReplicatedStore store) {
     try {
       store.cluster().awaitReady(Duration.ZERO);

@@ -55,6 +55,17 @@ class ClusterLogTest {
     }
 
     @Simulated
+    void majorityOfDisksLost(Simulation simulation) {
+      try (TestCluster cluster = TestCluster.open()) {
+        List<TestMember> lost = cluster.members().subList(0, 2);
+        cluster.members().forEach(TestMember::kill);
+        lost.forEach(TestMember::loseDisk);
+        lost.forEach(TestMember::restart);
+        simulation.sleep(Duration.ofSeconds(15));
+      }
+    }
+
+    @Simulated
     void allDisksLost(Simulation simulation) {
       for (int size : List.of(1, 3)) {
         try (TestCluster cluster = TestCluster.open(o -> o.size(size))) {
@@ -118,6 +129,14 @@ class ClusterLogTest {
         .filteredOn(line -> line.contains("] WARN "))
         .anyMatch(line -> line.contains("bootstrapping a cluster of one member"))
         .anyMatch(line -> line.contains("bootstrapping a new, EMPTY cluster"));
+  }
+
+  @Test
+  void log_initialMemberIsMissing_namesIt() {
+    assertThat(logOf("majorityOfDisksLost", Simulation.class))
+        .filteredOn(line -> line.contains("] WARN "))
+        .anyMatch(line -> line.contains("waiting for [c]"))
+        .noneMatch(line -> line.contains("bootstrapping"));
   }
 
   private static List<String> logOf(String scenario, Class<?> parameter) {

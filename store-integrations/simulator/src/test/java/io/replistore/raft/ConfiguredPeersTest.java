@@ -12,6 +12,8 @@ import io.replistore.api.error.StoreException;
 import io.replistore.core.NeedsProcesses;
 import io.replistore.simulator.Simulated;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,7 +57,8 @@ class ConfiguredPeersTest extends ConfiguredPeersFixture {
     startAlone(0).close();
     ReplicatedStore second = start(1, this::withPeers);
     ReplicatedStore third = start(2, this::withPeers);
-    await().during(Duration.ofSeconds(6)).until(() -> second.cluster().leader().isEmpty());
+    assertThatThrownBy(() -> second.kv().get("by", o -> o.timeout(Duration.ofSeconds(30))))
+        .hasMessageContaining("waiting for [n0]");
 
     start(0, this::withPeers);
 
@@ -64,34 +67,20 @@ class ConfiguredPeersTest extends ConfiguredPeersFixture {
   }
 
   @Test
-  void peersAdded_originalStartsBetweenTheirDecisionAndTheirElection_growsWithTheData() {
-    startAlone(0).close();
-    // A long timeout keeps the first election away.
-    UnaryOperator<RaftStoreConfig.Builder> slow =
-        config -> withPeers(config).electionTimeout(Duration.ofSeconds(2));
-    ReplicatedStore second = start(1, slow);
-    ReplicatedStore third = start(2, slow);
-    await()
-        .during(Duration.ofMillis(10_200))
-        .atMost(Duration.ofSeconds(20))
-        .until(() -> second.cluster().leader().isEmpty());
-
-    start(0, this::withPeers);
-
-    await()
-        .atMost(Duration.ofSeconds(60))
-        .until(() -> third.cluster().isReady() && voters(third) == 3);
-    awaitData(second, "n0");
-  }
-
-  @Test
-  void peersAdded_originalStartsAfterTheyHaveBootstrapped_theirLeaderIsUnhealthyUntilItIsEmptied()
+  void peersAdded_originalVolumeReturnsAfterABootstrap_theLeaderIsUnhealthyUntilItIsEmptied()
       throws IOException {
     startAlone(0).close();
+    Path volume = Files.move(root.resolve("n0"), root.resolve("volume"));
     UnaryOperator<RaftStoreConfig.Builder> plain =
         config -> config.peers(peer(0), peer(1), peer(2));
     List<ReplicatedStore> late = List.of(start(1, plain), start(2, plain));
-    late.get(0).kv().put("by", "n1", o -> o.timeout(Duration.ofSeconds(30)));
+    try (ReplicatedStore unmounted = start(0, plain)) {
+      unmounted.kv().put("by", "n1", o -> o.timeout(Duration.ofSeconds(30)));
+      await().until(() -> unmounted.cluster().health().isHealthy());
+    }
+    TestFiles.deleteAll(root.resolve("n0"));
+    Files.move(volume, root.resolve("n0"));
+    awaitData(late.get(0), "n1");
     ReplicatedStore leader =
         late.stream().filter(one -> one.status().isLeader()).findAny().orElseThrow();
 
@@ -103,21 +92,6 @@ class ConfiguredPeersTest extends ConfiguredPeersFixture {
     TestFiles.deleteAll(root.resolve("n0"));
     start(0, this::withPeers);
     await().until(() -> leader.cluster().localHealth().healthy());
-  }
-
-  @Test
-  void twoOfThreePeers_writeOnOneOfThem_bootstrapsForItUnlessForbidden() {
-    ReplicatedStore second = start(1, this::withPeers);
-    ReplicatedStore third = start(2, this::withPeers);
-    if (option == LeftSetOption.NEVER_FOUNDS) {
-      assertThatThrownBy(() -> second.kv().put("by", "n1")).hasMessageContaining("[n0]");
-      return;
-    }
-
-    // Shorter than the wait of a majority without requests.
-    second.kv().put("by", "n1", o -> o.timeout(Duration.ofSeconds(8)));
-
-    awaitData(third, "n1");
   }
 
   @Test

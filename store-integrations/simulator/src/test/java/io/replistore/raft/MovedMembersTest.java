@@ -34,11 +34,11 @@ class MovedMembersTest extends MovedMembersFixture {
     List<String> all = freeAddresses(4);
     stores.add(open(0, all.subList(0, 3)));
     stores.add(open(1, all.subList(0, 3)));
-    write(stores.get(0), "1");
 
     List<String> after = List.of(all.get(0), all.get(1), all.get(3));
     stores.add(open(2, after));
 
+    write(stores.get(0), "1");
     awaitTable(after);
   }
 

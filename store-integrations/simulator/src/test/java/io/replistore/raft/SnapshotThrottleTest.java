@@ -9,6 +9,7 @@ import io.replistore.simulator.Simulated;
 import io.replistore.simulator.Simulation;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,8 +40,7 @@ class SnapshotThrottleTest {
     try (TcpCluster cluster =
         new TcpCluster(
             root, 3, o -> o.snapshotEntries(VALUES).snapshotBytesPerSecond(bytesPerSecond))) {
-      cluster.start("a");
-      cluster.start("b");
+      cluster.bootstrap(List.of("a", "b"));
       Random random = new Random(1);
       byte[] value = new byte[VALUE_BYTES];
       for (int i = 0; i < VALUES; i++) {

@@ -1,6 +1,7 @@
 package io.replistore.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
@@ -13,6 +14,9 @@ import io.replistore.core.NeedsProcesses;
 import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
 import io.replistore.simulator.Simulated;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -22,16 +26,18 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Members that return without their data may bootstrap a second cluster, which never merges with
- * the first.
+ * Initial members bootstrap a second cluster only if all of them return without their data, and it
+ * never merges with the first.
  */
 @Simulated(seeds = 1)
 @NeedsProcesses
 class TwoBootstrapsTest {
   private static final Duration SHORT = Duration.ofSeconds(1);
 
+  @TempDir Path root;
   private TestCluster cluster;
   private TestMember a;
   private TestMember b;
@@ -39,7 +45,7 @@ class TwoBootstrapsTest {
 
   @BeforeEach
   void open() {
-    cluster = TestCluster.open();
+    cluster = TestCluster.open(o -> o.directory(root));
     a = cluster.member("a");
     b = cluster.member("b");
     c = cluster.member("c");
@@ -57,13 +63,23 @@ class TwoBootstrapsTest {
             () -> member.store().kv().put(key, "1", o -> o.timeout(SHORT)).revision().value() > 0);
   }
 
-  private void loseMajority() {
+  private void stopAndLoseMajority() {
     put(a, "old");
     cluster.awaitConverged();
     List.of(a, b, c).forEach(TestMember::stop);
     List.of(a, b).forEach(TestMember::loseDisk);
-    List.of(a, b).forEach(TestMember::restart);
+  }
+
+  /** The volume of c is not mounted during the second bootstrap. */
+  private void bootstrapAgainAndReturnOldVolume() throws IOException {
+    stopAndLoseMajority();
+    Path volume = Files.move(root.resolve("c"), root.resolve("volume"));
+    List.of(a, b, c).forEach(TestMember::restart);
     put(a, "new");
+    cluster.awaitConverged();
+    c.stop();
+    c.loseDisk();
+    Files.move(volume, root.resolve("c"));
   }
 
   private static void awaitHealth(TestMember member, Predicate<ClusterHealth> expected) {
@@ -106,8 +122,8 @@ class TwoBootstrapsTest {
   }
 
   @Test
-  void majorityReturnsEmpty_oldMemberOpensLater_neverMixes_alsoAfterRestarts() {
-    loseMajority();
+  void allReturnEmpty_oldVolumeReturnsLater_neverMixes_alsoAfterRestarts() throws IOException {
+    bootstrapAgainAndReturnOldVolume();
     c.restart();
     assertApart();
 
@@ -126,15 +142,15 @@ class TwoBootstrapsTest {
   }
 
   @Test
-  void twoBootstrap_thirdIsLateAndEmpty_joinsThem() {
-    List.of(a, b, c).forEach(TestMember::stop);
-    List.of(a, b, c).forEach(TestMember::loseDisk);
+  void majorityReturnsEmpty_whileTheThirdIsDown_waitsForItsData() {
+    stopAndLoseMajority();
     List.of(a, b).forEach(TestMember::restart);
-    put(a, "new");
+
+    assertThatThrownBy(() -> a.store().kv().get("old", o -> o.timeout(Duration.ofMinutes(1))))
+        .isInstanceOf(NoLeaderException.class)
+        .hasMessageContaining("waiting for [c]");
 
     c.restart();
-    put(c, "more");
-    assertThat(c.store().kv().get("new", o -> o.timeout(Duration.ofMinutes(1))).exists()).isTrue();
-    await().until(() -> c.store().cluster().health().isHealthy());
+    await().until(() -> c.store().cluster().localHealth().reason().contains("forceNewCluster=c:"));
   }
 }

@@ -172,7 +172,7 @@ public final class RaftMember {
   /** The last entry of a log. */
   private record LastEntry(long term, long index) {}
 
-  /** Ends the wait for unreachable initial members, as a request that needs a leader does. */
+  /** Shortens the search for an existing cluster, as a request that needs a leader does. */
   public void needLeader() {
     member.assembly().needLeaderWithin(Duration.ZERO);
   }

@@ -125,7 +125,7 @@ public final class TestCluster implements AutoCloseable {
       cluster.members.forEach(TestMember::restart);
       int first = new Random(cluster.options.seed()).nextInt(cluster.members.size());
       cluster.members.get(first).campaign(cluster.members);
-      // The others may bootstrap without a late member, which becomes a voter only later.
+      // A member that decides after the first commit joins, and becomes a voter only later.
       cluster.convergence.leader(
           cluster.members.size(),
           leader ->

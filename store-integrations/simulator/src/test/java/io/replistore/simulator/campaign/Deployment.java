@@ -133,12 +133,9 @@ final class Deployment {
 
   /**
    * Whether empty members never bootstrap a second cluster while {@code survivor} is unreachable.
-   * With {@code peers} alone, a majority of them does.
    */
   boolean waitsFor(SimulatedMember survivor) {
-    return founders.contains(survivor.name())
-        ? plan.discovers() || plan.neverBootstraps()
-        : plan.neverBootstraps() && !plan.restores();
+    return isFounder(survivor) || (plan.neverBootstraps() && !plan.restores());
   }
 
   /**

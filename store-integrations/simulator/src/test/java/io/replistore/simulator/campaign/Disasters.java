@@ -124,6 +124,14 @@ final class Disasters {
       }
     }
 
+    if (!isDamage && deployment.isFounder(survivor) && dice.oneIn(3)) {
+      simulation.note("the empty members start while " + survivor + " is down");
+      survivor.stop();
+      lost.forEach(SimulatedMember::restart);
+      simulation.sleep(Duration.ofSeconds(12));
+      survivor.restart();
+    }
+
     Runnable recovery =
         () -> {
           lost.forEach(SimulatedMember::restart);

@@ -2,7 +2,6 @@ package io.replistore.simulator.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.replistore.api.ReplicatedStore;
 import io.replistore.api.StoreLimits;
 import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberId;
@@ -280,23 +279,19 @@ final class MemberChanges {
     first.stop();
     deployment.setFounders(List.of(first, deployment.add(), deployment.add()));
     voters = 3;
-    Runnable growth =
+    operator.duringFaults(
+        Duration.ofSeconds(4),
         () -> {
           dice.some(cluster.members(), 3).forEach(SimulatedMember::restart);
           awaitSettled();
-        };
-    if (deployment.waitsFor(first) && !deployment.plan.restores()) {
-      operator.duringFaults(Duration.ofSeconds(4), growth);
-    } else {
-      operator.inTime(growth);
-    }
+        });
   }
 
   /**
-   * The first founder has run alone, and returns only after another has decided to bootstrap
-   * without it. No member may have started before.
+   * The first founder has run alone, and returns long after the others, which must wait for it. No
+   * member may have started before.
    */
-  void growAfterDecision() {
+  void growWithLateFounder() {
     List<SimulatedMember> founders = cluster.members();
     SimulatedMember first = founders.get(0);
     List<SimulatedMember> added = founders.subList(1, 3);
@@ -305,26 +300,11 @@ final class MemberChanges {
     operator.on(first, store -> store.kv().put("/alone", ""));
     first.stop();
     deployment.setFounders(founders);
-    // The delay leaves time to prevent the election, which would begin a second history.
-    SimulatedNetwork network = operator.simulation.network();
-    Duration delay = Duration.ofMillis(30);
-    network.delay(added.get(0), added.get(1), delay, delay);
-    network.delay(added.get(1), added.get(0), delay, delay);
     added.forEach(SimulatedMember::restart);
-    added.forEach(member -> operator.until(member, MemberChanges::isUndecided));
-    while (added.stream().allMatch(member -> member.call(() -> isUndecided(member.store())))) {
-      operator.simulation.sleep(Duration.ofMillis(10));
-    }
-    network.cut(added.get(0), added.get(1));
-    network.cut(added.get(1), added.get(0));
+    operator.simulation.sleep(Duration.ofSeconds(12));
     first.restart();
     added.forEach(member -> operator.until(member, store -> store.kv().get("/alone").exists()));
-    network.heal();
     operator.inTime(this::awaitSettled);
-  }
-
-  private static boolean isUndecided(ReplicatedStore store) {
-    return store.cluster().localHealth().reason().contains("has no data");
   }
 
   private void begin(String action, SimulatedMember subject) {

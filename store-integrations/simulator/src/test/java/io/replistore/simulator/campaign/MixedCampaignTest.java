@@ -186,7 +186,7 @@ class MixedCampaignTest {
         && !isUpgraded
         && plan.clients().isEmpty()
         && dice.oneIn(3)) {
-      changes.growAfterDecision();
+      changes.growWithLateFounder();
     } else if (dice.oneIn(6)) {
       operator.duringFaults(Duration.ofSeconds(3), start);
     } else {

@@ -39,10 +39,10 @@ class RareIncidentTest {
   }
 
   @Test
-  void founderReturnsAfterADecisionToBootstrap_theOthersJoinIt() {
+  void founderWithDataReturnsLate_theOthersJoinIt() {
     ClusterOperator operator = deploy(3, false);
 
-    new MemberChanges(operator).growAfterDecision();
+    new MemberChanges(operator).growWithLateFounder();
 
     operator.cluster.awaitHealthy();
   }

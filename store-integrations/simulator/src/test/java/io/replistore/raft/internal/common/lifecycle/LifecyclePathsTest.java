@@ -115,10 +115,14 @@ class LifecyclePathsTest {
           + " WITHDRAW DECIDING BOOTSTRAP BOOTSTRAPPING SETTLE RUNNING")
   void peerWithDataAppearsAndLosesIt_decidesAgainEachTime() {
     open();
+    restartEmpty(a); // Only data of a later incarnation cannot come from the new bootstrap.
+    cluster.awaitHealthy();
     a.stop();
-    restartEmpty(b, c);
+    a.disk().takeSnapshot();
+    restartEmpty(a, b, c);
     awaitEvent("BOOTSTRAP");
-    b.kill();
+    List.of(a, b).forEach(SimulatedMember::kill);
+    a.disk().rollBack();
     a.restart();
     awaitEvent("JOIN");
     assertThatThrownBy(() -> c.store().kv().get("k")).isInstanceOf(NoLeaderException.class);
