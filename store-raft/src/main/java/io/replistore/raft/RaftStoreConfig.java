@@ -570,7 +570,7 @@ public final class RaftStoreConfig {
      * data from the leader. The option need not be removed when this member is reopened.
      *
      * @param nameAndAddress one or more other members of the cluster, each as {@code
-     *     name=host:port}
+     *     name=host:port}. While this member has no data, one of them must be running
      */
     public Builder join(String... nameAndAddress) {
       contacts = Addresses.split(nameAndAddress);

@@ -115,7 +115,7 @@ class ExistingClusterTest {
     voters.forEach(ReplicatedStore::close);
 
     for (ReplicatedStore empty : List.of(start(0, voter), start(1, voter))) {
-      await().until(() -> empty.cluster().localHealth().reason().contains("RaftRecovery"));
+      await().until(() -> empty.cluster().localHealth().reason().contains("add " + peer(2)));
     }
   }
 

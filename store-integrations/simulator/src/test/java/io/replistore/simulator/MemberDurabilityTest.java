@@ -51,7 +51,7 @@ class MemberDurabilityTest {
 
     Path kept =
         process.call(() -> {
-          new DamagedDirectory(config(process)).setAside(2, 0);
+          new DamagedDirectory(config(process)).setAside(2, 0, 0);
           return data.resolve("kept/1-revision-2");
         });
     process.end("loses power", true);

@@ -218,7 +218,8 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
             context,
             peers,
             clusterId,
-            new PeerService(members, routes.all()),
+            prober.listed(),
+            new PeerService(members, prober.listed(), routes.all()),
             base.threads(),
             environment.network());
     closer.add(opened::close);
@@ -319,6 +320,7 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
         .foreignPeers()
         .map(this::withOwnData)
         .or(context::handshakeFailure)
+        .or(prober.listed()::reason)
         .or(control.bootstrap()::reason)
         .or(() -> MissingQuorum.explain(members, peers, clusterId.lastIndex(), isDamaged()))
         .or(electionTimeout::slowness);

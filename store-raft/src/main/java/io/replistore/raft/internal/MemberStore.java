@@ -405,10 +405,10 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
   }
 
   @Override
-  public void restartEmpty(long clusterRevision) {
+  public void restartEmpty(long clusterRevision, long clusterId) {
     stopAssembly();
     long revision = state.machine().appliedIndex() == 0 ? 0 : state.store().revision();
-    restart(() -> new DamagedDirectory(config).setAside(revision, clusterRevision));
+    restart(() -> new DamagedDirectory(config).setAside(revision, clusterRevision, clusterId));
   }
 
   @Override

@@ -10,6 +10,7 @@ import io.replistore.simulator.Simulation;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +38,7 @@ final class Deployment {
 
   private final Map<SimulatedMember, Consumer<RaftStoreConfig>> commands = new HashMap<>();
   private List<String> founders = List.of();
+  private final List<String> addedPeers = new ArrayList<>();
   private @Nullable String recoveryPoint;
   private @Nullable Duration rollbackWindow;
   private BiConsumer<String, RaftStoreConfig.Builder> options = (name, config) -> {};
@@ -90,6 +92,13 @@ final class Deployment {
 
   void setFounders(List<SimulatedMember> members) {
     founders = members.stream().map(SimulatedMember::name).toList();
+    addedPeers.clear();
+  }
+
+  /** Takes effect at the next start of each founder. */
+  void addToPeers(SimulatedMember member) {
+    simulation.note("operator: adds " + member + " to peers");
+    addedPeers.add(member.name());
   }
 
   boolean isFounder(SimulatedMember member) {
@@ -174,7 +183,7 @@ final class Deployment {
     if (plan.discovers()) {
       config.initialMembers(founders.toArray(String[]::new)).discover(this::discover);
     } else if (founders.contains(name)) {
-      config.peers(founders.stream().map(entry).toArray(String[]::new));
+      config.peers(peersOf(name).map(entry).toArray(String[]::new));
     } else {
       config.join(names().filter(other -> !other.equals(name)).map(entry).toArray(String[]::new));
     }
@@ -195,6 +204,13 @@ final class Deployment {
     }
     options.accept(name, config);
     return recoveryPoint == null ? config : config.forceNewCluster(recoveryPoint);
+  }
+
+  /** An empty founder joins only through its {@code peers}, so they must include a member. */
+  private Stream<String> peersOf(String founder) {
+    boolean isLast =
+        founders.size() > 1 && names().filter(founders::contains).allMatch(founder::equals);
+    return Stream.concat(founders.stream(), isLast ? names() : addedPeers.stream()).distinct();
   }
 
   private Stream<String> names() {

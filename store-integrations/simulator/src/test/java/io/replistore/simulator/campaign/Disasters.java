@@ -145,12 +145,14 @@ final class Disasters {
             // The survivor has intact data of the old cluster, even if it is still ready.
             outdated.add(survivor);
           }
+          List<SimulatedMember> reconfigured = listInPeers(chosen, lost);
           operator.shutDown(outdated);
           if (usesCommand && deployment.plan.gracePeriod().isPresent()) {
             restartIfStoppedByOldMembers(survivor);
           }
           outdated.forEach(member -> member.disk().lose());
           outdated.forEach(SimulatedMember::restart);
+          reconfigured.forEach(SimulatedMember::restart);
           changes.expectVoters(voters.size() + (voters.contains(chosen) ? 0 : 1));
         };
     if (deployment.waitsFor(survivor)) {
@@ -160,6 +162,20 @@ final class Disasters {
       cluster.awaitHealthy();
     }
     verify(loss);
+  }
+
+  /**
+   * Empty founders need the address of a survivor that they do not list. Returns the stopped ones.
+   */
+  private List<SimulatedMember> listInPeers(SimulatedMember chosen, List<SimulatedMember> lost) {
+    if (deployment.plan.discovers() || deployment.isFounder(chosen)) {
+      return List.of();
+    }
+    deployment.addToPeers(chosen);
+    List<SimulatedMember> waiting =
+        lost.stream().filter(member -> deployment.isFounder(member) && !isReady(member)).toList();
+    operator.shutDown(waiting);
+    return waiting;
   }
 
   private boolean isReady(SimulatedMember member) {

@@ -173,7 +173,8 @@ public final class ControlPlane implements ControlLoop.Round {
       return Optional.empty(); // The silence of peers is no evidence during the isolation.
     }
     Optional<Duration> nextStep = bootstrap().step();
-    List<HeaderProbe> wanted = new ArrayList<>(bootstrap().probes());
+    List<HeaderProbe> wanted = new ArrayList<>(prober.listed().probes());
+    wanted.addAll(bootstrap().probes());
     wanted.addAll(splitBrain.probes());
     return Stream.concat(nextStep.stream(), prober.probe(wanted).stream())
         .min(Comparator.naturalOrder());

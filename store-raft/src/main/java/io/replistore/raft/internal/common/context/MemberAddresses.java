@@ -212,6 +212,21 @@ public final class MemberAddresses {
   }
 
   /**
+   * Records that the instance which was reached at {@code address} may only be a namesake. The next
+   * attempt goes to a reported address, or else to the table's.
+   *
+   * @param isListed whether the configuration or discovery has that address too. The name is then
+   *     stale or the cluster is split, and no other address is better
+   */
+  public void onTakenOver(MemberId id, String address, boolean isListed) {
+    boolean isOutdated = !isListed && address.equals(table.apply(id));
+    known.computeIfPresent(
+        id,
+        (key, old) ->
+            new Whereabouts(old.reported, null, isOutdated && old.reported == null ? 1 : 0));
+  }
+
+  /**
    * The {@code members} that respond at a different address than in the table, and the unreachable
    * ones whose address another member has taken.
    */

@@ -188,6 +188,25 @@ public final class Members {
     return configured.members().size() > 1 && configured.get(self).isPresent();
   }
 
+  /** Whether this is the only initial member, and discovery has found no other instance. */
+  public boolean listsOnlyItself() {
+    return configured.members().size() == 1
+        && configured.get(self).isPresent()
+        && listedAddresses().isEmpty();
+  }
+
+  /** The addresses of other instances in the configuration, and those that discovery has found. */
+  public List<String> listedAddresses() {
+    return Stream.concat(
+            configured.members().stream()
+                .filter(member -> !member.id().equals(self))
+                .map(MemberEntry::address),
+            addresses.discovered().stream())
+        .filter(address -> !address.isEmpty() && !address.equals(selfAddress))
+        .distinct()
+        .toList();
+  }
+
   /** Whether this member is the only one that votes, so that it is a quorum by itself. */
   public boolean isOnlyVoter() {
     List<MemberId> voters = voters();

@@ -33,7 +33,7 @@ public final class ClusterIdTag {
   }
 
   /** The cluster ID in {@code message}; 0 if there is none. */
-  static long of(Message message) {
+  public static long of(Message message) {
     List<Long> found = message.getUnknownFields().getField(FIELD).getFixed64List();
     return found.isEmpty() ? 0 : found.getLast();
   }

@@ -9,6 +9,7 @@ import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.context.PeerCalls;
 import io.replistore.raft.internal.common.context.PeerCalls.Target;
 import io.replistore.raft.internal.common.context.Retries;
+import io.replistore.raft.internal.common.wire.MessageHeader;
 import io.replistore.raft.internal.common.wire.PeerCall;
 import io.replistore.raft.internal.common.wire.ReportResponse;
 import java.time.Duration;
@@ -49,6 +50,7 @@ public final class Prober {
   private final MemberContext context;
   private final Members members;
   private final KnownPeers known;
+  private final ListedClusters listed;
   private final Self self;
   private final Duration timeout;
   private final Set<MemberId> searching = ConcurrentHashMap.newKeySet();
@@ -72,11 +74,22 @@ public final class Prober {
     this.members = context.members();
     this.known = known;
     this.self = self;
+    listed =
+        new ListedClusters(
+            members,
+            context.config().discovery().isPresent(),
+            known::own,
+            address -> headerAt(Target.at(HeaderProbe.ANY, address)),
+            context.ticker());
     timeout = Collections.max(List.of(POLL_TIMEOUT_MIN, context.config().electionTimeout()));
   }
 
   public KnownPeers known() {
     return known;
+  }
+
+  public ListedClusters listed() {
+    return listed;
   }
 
   public Self self() {
@@ -278,12 +291,8 @@ public final class Prober {
       return probe.interval().minusNanos(now - last.sentNanos());
     }
     known.update(peers -> peers.withProbe(probe, now));
-    Target target = Target.at(probe.target(), probe.address());
     Retries.begin(
-        () ->
-            context
-                .calls()
-                .exchangeHeaders(target, PeerCall.REPORT, members.self(), HEADER_TIMEOUT),
+        () -> headerAt(Target.at(probe.target(), probe.address())),
         (header, error) -> {
           if (error != null) {
             onProbed(probe, Responses::withSilence);
@@ -295,6 +304,10 @@ public final class Prober {
           }
         });
     return probe.interval();
+  }
+
+  private CompletableFuture<Optional<MessageHeader>> headerAt(Target target) {
+    return context.calls().exchangeHeaders(target, PeerCall.REPORT, members.self(), HEADER_TIMEOUT);
   }
 
   private void onProbed(HeaderProbe probe, UnaryOperator<Responses> result) {

@@ -119,9 +119,27 @@ public record MessageHeader(
     return Arrays.copyOfRange(bytes, LENGTH, bytes.length);
   }
 
+  /** This header as if the sender had no incarnation yet, which a leader needs to admit it. */
+  public MessageHeader undecided() {
+    return new MessageHeader(
+        clusterId, hasEntries, 0, base, version, isConfiguredAsPeer, false, true);
+  }
+
   /** Whether the sender has received entries as a member that joined an existing cluster. */
   public boolean hasJoined() {
     return hasEntries && incarnation > Incarnation.FIRST;
+  }
+
+  /**
+   * Whether {@code other} may only have the name and the address of a member of this cluster: it
+   * has another ID, or it is empty and does not join.
+   */
+  public boolean suspects(MessageHeader other) {
+    return isOtherClusterThan(other)
+        || (clusterId.id() != 0
+            && other.clusterId.isCertain()
+            && clusterId.id() != other.clusterId.id())
+        || (hasEntries && other.incarnation == 0);
   }
 
   /** Whether the two members have data from different bootstraps. */

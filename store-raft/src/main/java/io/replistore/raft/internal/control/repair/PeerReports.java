@@ -26,6 +26,13 @@ public record PeerReports(
     return voters.stream().anyMatch(voter -> voter.clusterId().isCertain());
   }
 
+  /** The cluster that this member belongs to after a repair; 0 if it does not know. */
+  long clusterId() {
+    return isSuperseded()
+        ? voters.stream().filter(this::isSuccessor).findFirst().orElseThrow().clusterId().id()
+        : own.clusterId().id();
+  }
+
   /**
    * Whether this is a learner whose voters now run a cluster that a person has restored or
    * recovered. One that they bootstrapped or restored by themselves does not count: they may only

@@ -103,8 +103,9 @@ public final class Supervisor implements AutoCloseable {
      *
      * @param clusterRevision the newest revision in this member's cluster; 0 if that has no leader,
      *     because another cluster has succeeded it
+     * @param clusterId the cluster to rejoin; 0 if it is unknown
      */
-    void restartEmpty(long clusterRevision);
+    void restartEmpty(long clusterRevision, long clusterId);
 
     /**
      * Closes the data directory, runs {@code whileClosed}, and starts on what it then holds.
@@ -448,7 +449,8 @@ public final class Supervisor implements AutoCloseable {
 
   private void restartEmpty(PeerReports reports) {
     whilePending(() -> {
-      member.restartEmpty(reports.leadersView().map(Supervisor::newestRevision).orElse(0L));
+      member.restartEmpty(
+          reports.leadersView().map(Supervisor::newestRevision).orElse(0L), reports.clusterId());
       // Counted last: until it is closed, a replaced incarnation keeps reporting the same
       // failure.
       history.add();

@@ -140,9 +140,11 @@ public final class DamagedDirectory {
    *
    * @param revision the revision of the content; 0 if its state is not open
    * @param clusterRevision the revision of a healthy majority with the same cluster ID; 0 if none
+   * @param clusterId the cluster that the member rejoins even if none of its configured addresses
+   *     leads there; 0 if it is unknown
    * @throws StorageException if the disk fails, or has no space for content that must be kept
    */
-  public void setAside(long revision, long clusterRevision) {
+  public void setAside(long revision, long clusterRevision, long clusterId) {
     try (DirectoryLock held = DirectoryLock.take(root)) {
       requireOwn();
       if (!isMoving()) {
@@ -160,7 +162,8 @@ public final class DamagedDirectory {
       }
       DirectoryIdentity next =
           new DirectoryIdentity(config.clusterName(), config.self().name(), 0, 0)
-              .with(newIncarnation());
+              .with(newIncarnation())
+              .with(new ClusterId(clusterId, false));
       DurableFiles.replace(identity, next.text().getBytes(UTF_8));
       if (!mustKeep) {
         keepIfThereIsSpace();

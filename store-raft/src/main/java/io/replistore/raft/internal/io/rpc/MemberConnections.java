@@ -4,12 +4,12 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.TimingListener;
 import io.replistore.raft.RaftStoreConfig;
-import io.replistore.raft.internal.common.context.MemberAddresses;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.context.RaftThreads;
 import io.replistore.raft.internal.common.identity.ClusterIdGuard;
 import io.replistore.raft.internal.common.peers.KnownPeers;
+import io.replistore.raft.internal.common.peers.ListedClusters;
 import io.replistore.raft.internal.io.jraft.CrashFailover;
 import io.replistore.raft.internal.io.jraft.JRaftNode;
 import io.replistore.raft.internal.io.jraft.timer.AdaptiveElectionTimeout;
@@ -46,6 +46,7 @@ public final class MemberConnections implements AutoCloseable {
       MemberContext context,
       KnownPeers known,
       ClusterIdGuard clusterId,
+      ListedClusters listed,
       PeerService service,
       RaftThreads threads,
       Network network) {
@@ -60,6 +61,7 @@ public final class MemberConnections implements AutoCloseable {
             offers,
             known,
             clusterId,
+            listed,
             new RaftRequests.Executors(threads.raft(), threads.serve(), threads.urgent()));
     RaftStoreConfig config = context.config();
     LocalMember local =
@@ -70,8 +72,7 @@ public final class MemberConnections implements AutoCloseable {
             config.bindHost(),
             config.bindPort(),
             members.isolation()::isWaiting);
-    peers =
-        Peers.open(network, local, new Addresses(members.addresses()), incoming, threads.ticker());
+    peers = Peers.open(network, local, new Addresses(members), incoming, threads.ticker());
   }
 
   public Peers peers() {
@@ -135,20 +136,29 @@ public final class MemberConnections implements AutoCloseable {
   }
 
   /** Resolves member names to addresses for the connections. */
-  private record Addresses(MemberAddresses all) implements AddressBook {
+  private record Addresses(Members members) implements AddressBook {
     @Override
     public Optional<RemoteMember> find(String member) {
-      return all.next(MemberId.of(member)).map(address -> new RemoteMember(address, member));
+      return members
+          .addresses()
+          .next(MemberId.of(member))
+          .map(address -> new RemoteMember(address, member));
     }
 
     @Override
     public void onReached(String member, RemoteMember there) {
-      all.onReached(MemberId.of(member), there.address());
+      members.addresses().onReached(MemberId.of(member), there.address());
     }
 
     @Override
     public void onMissed(String member, RemoteMember there) {
-      all.onMissed(MemberId.of(member));
+      members.addresses().onMissed(MemberId.of(member));
+    }
+
+    @Override
+    public void onSuspected(String member, RemoteMember there) {
+      boolean isListed = members.listedAddresses().contains(there.address());
+      members.addresses().onTakenOver(MemberId.of(member), there.address(), isListed);
     }
   }
 }

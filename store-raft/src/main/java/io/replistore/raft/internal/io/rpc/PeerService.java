@@ -8,6 +8,7 @@ import io.replistore.core.internal.common.util.Futures;
 import io.replistore.core.internal.store.members.ClusterVersion.Feature;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.context.NotLeaderSignal;
+import io.replistore.raft.internal.common.peers.ListedClusters;
 import io.replistore.raft.internal.common.wire.CommitPoint;
 import io.replistore.raft.internal.common.wire.HessianReader;
 import io.replistore.raft.internal.common.wire.MalformedMessageException;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PeerService {
   private final Members members;
+  private final ListedClusters listed;
   private final Map<PeerCall<?, ?>, Route<?, ?>> routes = new HashMap<>();
 
   /**
@@ -73,8 +75,9 @@ public final class PeerService {
     }
   }
 
-  public PeerService(Members members, List<Route<?, ?>> handled) {
+  public PeerService(Members members, ListedClusters listed, List<Route<?, ?>> handled) {
     this.members = members;
+    this.listed = listed;
     handled.forEach(route -> routes.put(route.call(), route));
   }
 
@@ -98,6 +101,9 @@ public final class PeerService {
       if (!isForUs) {
         throw new UnavailableException("another member listens on this address");
       }
+      if (header != null && request.call() != PeerCall.REPORT && !listed.accepts(header)) {
+        return rejectUnlisted(request, sender, header);
+      }
       Route<?, ?> route = routes.get(request.call());
       if (route == null) {
         throw HessianReader.malformed("call");
@@ -111,6 +117,21 @@ public final class PeerService {
       // The latter if the node has been closed in the meantime.
       return CompletableFuture.failedFuture(e);
     }
+  }
+
+  /**
+   * A cluster that this member does not accept only gets reports, because its polls prevent a
+   * bootstrap. Its addresses are shown to the operator, but never dialed.
+   */
+  private CompletableFuture<RpcCodec.Response> rejectUnlisted(
+      RpcCodec.Request request, String sender, MessageHeader header) {
+    if (request.call() == PeerCall.MOVED) {
+      Map.Entry<MemberId, String> moved = PeerCall.MOVED.decodeRequest(request.payload().bytes());
+      if (moved.getKey().name().equals(sender)) {
+        listed.onRejected(moved.getKey(), moved.getValue(), header.clusterId().id());
+      }
+    }
+    return CompletableFuture.failedFuture(new NotLeaderSignal());
   }
 
   static byte[] encode(byte @Nullable [] result, @Nullable Throwable error) {

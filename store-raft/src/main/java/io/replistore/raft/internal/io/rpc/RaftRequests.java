@@ -1,8 +1,12 @@
 package io.replistore.raft.internal.io.rpc;
 
+import io.replistore.api.error.StoreException;
+import io.replistore.core.internal.common.util.Futures;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.identity.ClusterIdGuard;
+import io.replistore.raft.internal.common.identity.ClusterIdTag;
 import io.replistore.raft.internal.common.peers.KnownPeers;
+import io.replistore.raft.internal.common.peers.ListedClusters;
 import io.replistore.raft.internal.common.wire.MalformedMessageException;
 import io.replistore.raft.internal.common.wire.MessageHeader;
 import io.replistore.raft.internal.common.wire.RpcCodec;
@@ -37,6 +41,7 @@ public final class RaftRequests implements RequestHandler {
   private final OfferedSnapshots snapshots;
   private final ClusterIdGuard clusterId;
   private final KnownPeers peers;
+  private final ListedClusters listed;
   private final Executors executors;
 
   /** The Raft address of this member, as long as there is a node. */
@@ -67,6 +72,7 @@ public final class RaftRequests implements RequestHandler {
       OfferedSnapshots snapshots,
       KnownPeers peers,
       ClusterIdGuard clusterId,
+      ListedClusters listed,
       Executors executors) {
     this.group = members.cluster();
     this.members = members;
@@ -74,6 +80,7 @@ public final class RaftRequests implements RequestHandler {
     this.snapshots = snapshots;
     this.clusterId = clusterId;
     this.peers = peers;
+    this.listed = listed;
     this.executors = executors;
   }
 
@@ -211,13 +218,14 @@ public final class RaftRequests implements RequestHandler {
     }
     if (peers.own().isOtherClusterThan(requester)) {
       peers.onOutsider(requester);
-      reply.respond(type, peers.own().before(new byte[0]));
+      reply.respond(type, peers.own().undecided().before(new byte[0]));
       return;
     }
     CompletableFuture<Void> _ =
         service
             .respond(MessageHeader.rest(body), reply.requester(), requester)
-            .thenAccept(response -> reply.respond(type, peers.own().before(response)));
+            .thenAccept(
+                response -> reply.respond(type, listed.headerFor(requester).before(response)));
     peers.onRequest(requester);
   }
 
@@ -244,6 +252,10 @@ public final class RaftRequests implements RequestHandler {
       reply.reject("another member has the cluster's data");
       return;
     }
+    if (!clusterId.own().isCertain() && !listed.accepts(ClusterIdTag.of(request))) {
+      handleIfListed(request, reply);
+      return;
+    }
     clusterId
         .admit(
             request,
@@ -254,6 +266,29 @@ public final class RaftRequests implements RequestHandler {
               }
             })
         .ifPresent(reply::reject);
+  }
+
+  /** Raft tolerates that later requests overtake this one. */
+  private void handleIfListed(Message request, Reply reply) {
+    MessageType type = MessageType.ofRequest(request).orElseThrow();
+    var _ =
+        listed
+            .lookFor(ClusterIdTag.of(request))
+            .thenAcceptAsync(
+                isListed -> {
+                  RaftServerService running = node;
+                  if (isListed && running != null) {
+                    handleUnlessClosing(running, request, type, reply);
+                  } else {
+                    reply.reject(
+                        "the sender's cluster is at none of the receiver's configured addresses");
+                  }
+                },
+                executors.raft())
+            .exceptionally(error -> {
+              reply.reject(StoreException.describe(Futures.cause(error)));
+              return null;
+            });
   }
 
   private boolean mayVoteForEmpty(RpcRequests.RequestVoteRequest vote) {

@@ -268,10 +268,15 @@ public record RpcCalls(
     private void readWithHeader(byte[] body) {
       byte[] response = MessageHeader.rest(body);
       Optional<MemberReport> report = reportIn(response);
+      MessageHeader header = MessageHeader.of(body);
       Optional<String> rejection =
           address == null || (!isCloneCheck && report.isPresent())
-              ? known.onHeader(request.target(), MessageHeader.of(body), report)
+              ? known.onHeader(request.target(), header, report)
               : Optional.empty();
+      Peers connected = connections.get();
+      if (address == null && connected != null && known.own().suspects(header)) {
+        connected.suspect(request.target().name());
+      }
 
       if (response.length > 0) {
         future.complete(RpcCodec.decodeResponse(response));

@@ -70,6 +70,25 @@ class MemberAddressesTest {
   }
 
   @Test
+  void next_afterANamesake_leavesItsAddress_unlessTheTableAndTheConfigurationAgree() {
+    addresses.onReached(A, "table:1");
+    addresses.onTakenOver(A, "table:1", true);
+    assertThat(addresses.next(A)).contains("table:1");
+
+    addresses.onTakenOver(A, "table:1", false);
+    assertThat(addresses.next(A)).contains("config:1");
+
+    addresses.onReached(A, "config:1");
+    addresses.onTakenOver(A, "config:1", true);
+    assertThat(addresses.next(A)).contains("table:1");
+    assertThat(addresses.moved(List.of(A))).isEmpty();
+
+    addresses.onAnnounced(A, "new:1");
+    addresses.onTakenOver(A, "table:1", false);
+    assertThat(addresses.next(A)).contains("new:1");
+  }
+
+  @Test
   void moved_listsOnlyMembersReachedAtAnotherAddress() {
     assertThat(addresses.moved(List.of(A))).isEmpty();
     addresses.onAnnounced(A, "new:1");

@@ -48,8 +48,8 @@ class DamagedDirectoryTest {
   @Test
   void setAside_twice_keepsOnlyTheLastContentAndLeavesOtherFiles() throws IOException {
     Files.writeString(root.resolve("notes.txt"), "mine");
-    used("first").setAside(5, 5);
-    used("second").setAside(5, 5);
+    used("first").setAside(5, 5, 0);
+    used("second").setAside(5, 5, 0);
 
     assertJoinsEmpty();
     assertThat(root.resolve("damaged/log/CURRENT")).hasContent("second");
@@ -69,10 +69,10 @@ class DamagedDirectoryTest {
       throws IOException {
     DamagedDirectory directory = used("best");
     Files.writeString(root.resolve(written), "text");
-    directory.setAside(7, clusterRevision);
+    directory.setAside(7, clusterRevision, 0);
 
-    used("covered").setAside(8, 9);
-    used("ahead").setAside(10, 9);
+    used("covered").setAside(8, 9, 0);
+    used("ahead").setAside(10, 9, 0);
 
     assertJoinsEmpty();
     assertThat(root.resolve("kept/1-revision-7/log/CURRENT")).hasContent("best");
@@ -88,7 +88,7 @@ class DamagedDirectoryTest {
     Files.createFile(Files.createDirectory(root.resolve("damaged")).resolve("KEEP"));
     Files.write(root.resolve("IDENTITY"), DamagedDirectory.MOVING);
 
-    directory.setAside(0, 9);
+    directory.setAside(0, 9, 0);
 
     assertThat(root.resolve("kept/1-revision-unknown/log/CURRENT")).hasContent("best");
   }
@@ -127,7 +127,7 @@ class DamagedDirectoryTest {
         .isInstanceOf(CorruptionException.class);
     assertThat(directory.isOfMember()).isTrue();
 
-    directory.setAside(5, 5);
+    directory.setAside(5, 5, 0);
 
     assertJoinsEmpty();
     assertThat(root.resolve("damaged/log/CURRENT")).hasContent("old");
@@ -140,7 +140,7 @@ class DamagedDirectoryTest {
     Files.delete(root.resolve("log"));
     Files.createSymbolicLink(root.resolve("log"), otherDisk);
 
-    used("old").setAside(5, 5);
+    used("old").setAside(5, 5, 0);
 
     assertJoinsEmpty();
     assertThat(root.resolve("log")).isSymbolicLink();
@@ -151,10 +151,11 @@ class DamagedDirectoryTest {
   void setAside_foreignOrOpenDirectory_touchesNothing() throws IOException {
     DamagedDirectory own = used("old");
 
-    assertThatThrownBy(() -> new DamagedDirectory(config("b")).setAside(5, 5))
+    assertThatThrownBy(() -> new DamagedDirectory(config("b")).setAside(5, 5, 0))
         .isInstanceOf(DataDirectoryMismatchException.class);
     try (DirectoryDisk open = DirectoryDisk.open(config("a"))) {
-      assertThatThrownBy(() -> own.setAside(5, 5)).isInstanceOf(DataDirectoryInUseException.class);
+      assertThatThrownBy(() -> own.setAside(5, 5, 0))
+          .isInstanceOf(DataDirectoryInUseException.class);
     }
 
     assertThat(root.resolve("damaged")).doesNotExist();

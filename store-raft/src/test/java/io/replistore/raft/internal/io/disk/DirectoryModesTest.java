@@ -60,7 +60,7 @@ class DirectoryModesTest {
   private void openAndRepair() throws IOException {
     for (long clusterRevision : new long[] {0, 5}) {
       DirectoryDisk.open(config()).close();
-      new DamagedDirectory(config()).setAside(5, clusterRevision);
+      new DamagedDirectory(config()).setAside(5, clusterRevision, 0);
     }
     DirectoryDisk.open(config()).close();
     assertThat(entries()).contains(root.resolve("kept"), root.resolve("damaged"));

@@ -17,9 +17,13 @@ import io.replistore.api.lease.LeaseId;
 import io.replistore.core.internal.common.value.Outcome;
 import io.replistore.core.internal.store.command.Command;
 import io.replistore.core.internal.store.command.RequestId;
+import io.replistore.core.time.ManualTicker;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.context.NotLeaderSignal;
+import io.replistore.raft.internal.common.peers.ListedClusters;
+import io.replistore.raft.internal.common.wire.ClusterId;
 import io.replistore.raft.internal.common.wire.CommandCodec;
+import io.replistore.raft.internal.common.wire.MessageHeader;
 import io.replistore.raft.internal.common.wire.Mutations;
 import io.replistore.raft.internal.common.wire.OutcomeCodec;
 import io.replistore.raft.internal.common.wire.PeerCall;
@@ -60,6 +64,12 @@ class PeerServiceTest {
   private final PeerService service =
       new PeerService(
           members,
+          new ListedClusters(
+              members,
+              false,
+              () -> new MessageHeader(ClusterId.NONE, false, 0, 0),
+              address -> new CompletableFuture<>(),
+              new ManualTicker()),
           List.of(
               new Route<>(PeerCall.PROPOSE, writes::propose),
               new Route<>(PeerCall.PROPOSE_ALL, writes::proposeAll),

@@ -10,6 +10,7 @@ import io.replistore.raft.internal.common.context.NotLeaderSignal;
 import io.replistore.raft.internal.common.identity.ClusterIdGuard;
 import io.replistore.raft.internal.common.identity.ClusterIdTag;
 import io.replistore.raft.internal.common.peers.KnownPeers;
+import io.replistore.raft.internal.common.peers.ListedClusters;
 import io.replistore.raft.internal.common.wire.PeerCall;
 import io.replistore.raft.internal.io.jraft.PeerIds;
 import io.replistore.raft.internal.io.memory.MemoryDisk;
@@ -43,16 +44,25 @@ abstract class RaftRequestsFixture {
 
   private RaftRequests newRequests() {
     members.begin(Incarnation.FIRST);
+    ListedClusters listed =
+        new ListedClusters(
+            members,
+            false,
+            () -> clusterId.header(members),
+            address -> new CompletableFuture<>(),
+            new ManualTicker());
     return new RaftRequests(
         members,
         new PeerService(
             members,
+            listed,
             PeerCall.all().stream()
                 .<PeerService.Route<?, ?>>map(RaftRequestsFixture::notLeader)
                 .toList()),
         offers,
         new KnownPeers(members, () -> clusterId.header(members), () -> {}, new ManualTicker()),
         clusterId,
+        listed,
         new RaftRequests.Executors(
             Runnable::run, RaftRequestsFixture::runOthers, RaftRequestsFixture::runUrgent));
   }

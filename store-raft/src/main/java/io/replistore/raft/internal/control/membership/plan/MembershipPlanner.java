@@ -106,7 +106,8 @@ final class MembershipPlanner {
   private static Optional<Step> rejoin(Situation now, MemberEntry member) {
     MemberId id = member.id();
     OptionalInt reported = now.peers().get(id).incarnation();
-    if (reported.isEmpty()) {
+    if (reported.isEmpty()
+        || now.peers().get(id).state(now.own()).is(PeerState.Kind.OTHER_CLUSTER)) {
       return Optional.empty();
     }
     Incarnation present = new Incarnation(id, reported.getAsInt());

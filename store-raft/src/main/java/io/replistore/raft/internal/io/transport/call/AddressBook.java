@@ -16,4 +16,7 @@ public interface AddressBook {
 
   /** Called when {@code member} was not reached at the address that was tried. */
   default void onMissed(String member, RemoteMember there) {}
+
+  /** Called before a connection is closed because it may lead to a namesake of {@code member}. */
+  default void onSuspected(String member, RemoteMember there) {}
 }

@@ -10,6 +10,7 @@ import io.replistore.raft.internal.io.transport.RemoteMember;
 import io.replistore.raft.internal.io.transport.call.CallFailedException.Reason;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,6 +24,11 @@ final class PeerLink {
   private static final Duration RECONNECT_MIN = Duration.ofMillis(20);
   private static final Duration RECONNECT_MAX = Duration.ofSeconds(1);
 
+  /** How long a suspected connection is kept. The limit bounds the effect of a stale DNS record. */
+  private static final Duration SUSPECTED_MIN = Duration.ofSeconds(1);
+
+  private static final Duration SUSPECTED_MAX = Duration.ofSeconds(4);
+
   private final NetworkPort port;
   private final String member;
   private final AddressBook addresses;
@@ -30,7 +36,7 @@ final class PeerLink {
   private final Observer observer;
 
   @GuardedBy("this")
-  private @Nullable ClientConnection current;
+  private @Nullable ConnectionAttempt current;
 
   @GuardedBy("this")
   private String lastReason = "never connected";
@@ -54,6 +60,9 @@ final class PeerLink {
 
   @GuardedBy("this")
   private long retryNanos;
+
+  @GuardedBy("this")
+  private final Backoff suspicions = new Backoff(SUSPECTED_MIN, SUSPECTED_MAX);
 
   @GuardedBy("this")
   private boolean closed;
@@ -95,7 +104,7 @@ final class PeerLink {
 
   /** The current connection, or a new one. */
   private synchronized ClientConnection connection() throws CallFailedException {
-    ClientConnection running = current;
+    ClientConnection running = current();
     if (running != null) {
       return running;
     }
@@ -108,7 +117,7 @@ final class PeerLink {
       throw new CallFailedException(Reason.NOT_SENT, "not a member");
     }
     ConnectionAttempt attempt = new ConnectionAttempt(remote);
-    current = attempt.connection;
+    current = attempt;
     try {
       port.connect(remote, attempt.connection);
     } catch (OutOfMemoryError e) {
@@ -145,13 +154,38 @@ final class PeerLink {
   }
 
   /**
+   * Called with each response that may come from a namesake of the member. If that lasts, the
+   * connection is closed, and the next call resolves the address again. The backoff passes while
+   * the connection is open, so no call fails, and a conflict does not look like an outage.
+   */
+  void suspect() {
+    ConnectionAttempt suspected;
+    synchronized (this) {
+      suspected = current;
+      if (suspected == null || !suspected.opened) {
+        return;
+      }
+      long now = ticker.nanos();
+      if (suspected.suspectedUntil.isEmpty()) {
+        suspected.suspectedUntil = OptionalLong.of(now + suspicions.next().toNanos());
+      }
+      if (now - suspected.suspectedUntil.getAsLong() < 0 || suspected.connection.hasPending()) {
+        return;
+      }
+      addresses.onSuspected(member, suspected.remote);
+      current = null;
+    }
+    suspected.connection.close("the other member may belong to another cluster");
+  }
+
+  /**
    * Closes the link permanently if no call is pending; returns whether it did. A concurrent call
    * fails as not sent, instead of waiting on a link that is no longer checked for timeouts.
    */
   boolean endIfIdle() {
     ClientConnection running;
     synchronized (this) {
-      running = current;
+      running = current();
       if (running != null && running.hasPending()) {
         return false;
       }
@@ -168,7 +202,7 @@ final class PeerLink {
     ClientConnection running;
     synchronized (this) {
       closed = true;
-      running = current;
+      running = current();
     }
     if (running != null) {
       running.onClosed("closed");
@@ -176,7 +210,7 @@ final class PeerLink {
   }
 
   synchronized @Nullable ClientConnection current() {
-    return current;
+    return current == null ? null : current.connection;
   }
 
   /** Reports a connection's events to its link. */
@@ -185,6 +219,7 @@ final class PeerLink {
     private final RemoteMember remote;
     private boolean opened;
     private long openedNanos;
+    private OptionalLong suspectedUntil = OptionalLong.empty();
 
     ConnectionAttempt(RemoteMember remote) {
       this.remote = remote;
@@ -228,8 +263,11 @@ final class PeerLink {
           // Before the next attempt can start, or this miss could be recorded after its success.
           addresses.onMissed(member, remote);
         }
-        if (current == connection) {
+        if (current == this) {
           current = null;
+        }
+        if (opened && suspectedUntil.isEmpty()) {
+          suspicions.reset();
         }
         isChange = !closed && (opened || !reason.equals(lastReason));
         lastReason = reason;

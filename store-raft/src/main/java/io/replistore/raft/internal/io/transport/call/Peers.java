@@ -243,10 +243,18 @@ public final class Peers implements AutoCloseable {
     return port.ownThread();
   }
 
+  /** See {@link PeerLink#suspect}. */
+  public void suspect(String member) {
+    linksTo(member).forEach(PeerLink::suspect);
+  }
+
+  private Stream<PeerLink> linksTo(String member) {
+    return Stream.of(links.get(member), bypasses.get(member)).filter(Objects::nonNull);
+  }
+
   /** Closes the connections to a member, if there are any. */
   public void disconnect(String member) {
-    Stream.of(links.get(member), bypasses.get(member))
-        .filter(Objects::nonNull)
+    linksTo(member)
         .map(PeerLink::current)
         .filter(Objects::nonNull)
         .forEach(running -> running.close("no longer needed"));

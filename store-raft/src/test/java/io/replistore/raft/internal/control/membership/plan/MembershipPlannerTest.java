@@ -10,6 +10,8 @@ import io.replistore.core.internal.store.members.MemberTable;
 import io.replistore.raft.internal.common.context.FakeContext;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.peers.KnownPeers;
+import io.replistore.raft.internal.common.wire.ClusterId;
+import io.replistore.raft.internal.common.wire.MessageHeader;
 import io.replistore.raft.internal.control.health.FakeHealth;
 import io.replistore.raft.internal.control.membership.autopilot.AutopilotAction;
 import io.replistore.raft.internal.control.membership.plan.MembershipPlanner.Rule;
@@ -85,6 +87,14 @@ class MembershipPlannerTest {
   void due_oldIncarnationStillResponds_isEmpty() {
     loseDiskOfB();
     replicating = Set.of(A, B);
+
+    assertThat(due()).isEmpty();
+  }
+
+  @Test
+  void due_namesakeOfAnotherCluster_replacesNoIncarnation() {
+    var _ =
+        peers.onHeader(B, new MessageHeader(new ClusterId(9, true), true, 42, 0), Optional.empty());
 
     assertThat(due()).isEmpty();
   }
