@@ -86,8 +86,10 @@ final class MemberOptions {
             .self(id, Urls.address(own))
             .dataDirectory(dataDirectory())
             .electionTimeout(electionTimeout())
-            .limits(limits())
-            .autoCompaction(autoCompaction());
+            .limits(limits());
+    if (flags.has(RETENTION)) {
+      builder.autoCompaction(autoCompaction());
+    }
     PeerListeners.bind(builder, listening, Urls.isEncrypted(own));
     CorruptCheckFlags.interval(flags).ifPresent(builder::corruptionCheckInterval);
     Durations.orNever(flags, "finalize-upgrade-after").ifPresent(builder::finalizeUpgradeAfter);

@@ -339,11 +339,20 @@ class FlagsTest {
   }
 
   @Test
+  void autoCompaction_withoutRetention_isTheLibrarysDefault() {
+    assertThat(autoCompaction()).isEqualTo(AutoCompaction.nearQuota());
+    assertThat(autoCompaction("--auto-compaction-mode=revision"))
+        .isEqualTo(AutoCompaction.nearQuota());
+  }
+
+  @Test
   void autoCompaction_zeroRetention_isOff() {
     for (String none : List.of("0", "0s", "0m", "0h")) {
       assertThat(autoCompaction("--auto-compaction-retention=" + none))
           .isEqualTo(AutoCompaction.off());
     }
+    assertThat(autoCompaction("--auto-compaction-mode=revision", "--auto-compaction-retention=0"))
+        .isEqualTo(AutoCompaction.off());
     assertThat(autoCompaction("--auto-compaction-retention=90m"))
         .isEqualTo(AutoCompaction.keepFor(Duration.ofMinutes(90)));
     assertThat(autoCompaction("--auto-compaction-mode=revision", "--auto-compaction-retention=9"))
