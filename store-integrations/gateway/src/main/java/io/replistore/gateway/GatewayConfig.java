@@ -302,15 +302,19 @@ public final class GatewayConfig {
     }
 
     /**
-     * Allows listening on non-loopback addresses without TLS. Any host that reaches the port can
-     * then read and write everything.
+     * Trusts the network: allows listening on non-loopback addresses without TLS, and admits
+     * clients there that have no certificate. Unless authentication is enabled, any host that
+     * reaches the port can then read and write everything.
      */
     public Builder allowPlaintextOutsideLoopback() {
       plaintextAllowed = true;
       return this;
     }
 
-    /** Encrypts all connections, and optionally requires client certificates. */
+    /**
+     * Encrypts all connections, and optionally requires client certificates. A client that connects
+     * to a non-loopback address needs a certificate or a login, except for health and metrics.
+     */
     public Builder tls(GatewayTls config) {
       tls = Optional.of(config);
       return this;
@@ -321,7 +325,9 @@ public final class GatewayConfig {
      * own certificate first). The function is called for each request, so it should be fast, and
      * return the same view for the same client.
      *
-     * <p>A client that is restricted to part of the store cannot manage users.
+     * <p>A client that is restricted to part of the store cannot manage users. To serve a view to
+     * clients beyond loopback that have neither a certificate nor a login, also call {@link
+     * #allowPlaintextOutsideLoopback}.
      *
      * <pre>{@code
      * builder.viewFor((store, shown) -> shown.isEmpty() ? store.readOnly() : store);

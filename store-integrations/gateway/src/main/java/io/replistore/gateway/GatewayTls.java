@@ -10,7 +10,8 @@ import javax.net.ssl.SSLContext;
  * @param contexts returns a context with the gateway's key and the CAs for client certificates. It
  *     is called when the gateway opens, where a failure is thrown, and for each new connection, so
  *     it should return the same instance until something changes
- * @param needsClientCertificate whether clients without a certificate are rejected
+ * @param needsClientCertificate whether clients without a certificate are rejected; if not, they
+ *     need a login, except at a loopback address
  */
 public record GatewayTls(Supplier<SSLContext> contexts, boolean needsClientCertificate) {
   /** Validates the configuration. */

@@ -72,7 +72,6 @@ class GatewayConfiguration {
       config.allowPlaintextOutsideLoopback();
     }
     ReplistoreProperties.Tls tls = properties.tls();
-    // Without client certificates, TLS would let anyone in.
     bundles
         .forServer(SECTION, tls)
         .ifPresent(contexts -> config.tls(new GatewayTls(contexts, true)));

@@ -46,11 +46,12 @@ final class GatewayOptions {
             .clientUrls(reported.stream().map(URI::toString).toList())
             .allowHosts(flags.list("host-whitelist", ""))
             .allowOrigins(flags.list("cors", ""))
-            // An explicit http:// URL is the opt-in.
-            .allowPlaintextOutsideLoopback()
             .pingIntervalMin(Durations.of(flags, "grpc-keepalive-min-time", "5s"))
             .auth(auth())
             .limits(limits());
+    if (listen.stream().anyMatch(url -> !Urls.isEncrypted(url) && !Urls.isLoopback(url))) {
+      builder.allowPlaintextOutsideLoopback(); // Such a URL says that the network is trusted.
+    }
     Stream.of("watch-progress-notify-interval", "experimental-watch-progress-notify-interval")
         .map(name -> Durations.parse(name, flags.text(name, "0")))
         .filter(interval -> !interval.isZero())

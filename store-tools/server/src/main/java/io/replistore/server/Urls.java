@@ -1,5 +1,7 @@
 package io.replistore.server;
 
+import java.net.UnknownHostException;
+import java.net.InetAddress;
 import io.replistore.core.internal.common.util.HostPort;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -60,6 +62,15 @@ final class Urls {
 
   static int port(URI url) {
     return HostPort.of(address(url)).port();
+  }
+
+  /** False for a host that cannot be resolved. */
+  static boolean isLoopback(URI url) {
+    try {
+      return InetAddress.getByName(host(url)).isLoopbackAddress();
+    } catch (UnknownHostException e) {
+      return false;
+    }
   }
 
   static boolean isEncrypted(URI url) {

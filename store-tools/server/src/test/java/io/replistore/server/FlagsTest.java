@@ -1,5 +1,7 @@
 package io.replistore.server;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -403,6 +405,28 @@ class FlagsTest {
     Files.createDirectories(directory.resolve("member/snap"));
     assertThatThrownBy(() -> new MemberOptions(flags("--data-dir", directory.toString())).config())
         .hasMessageContaining("contains etcd data");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          https://10.0.0.1:2379                       | false
+          https://10.0.0.1:2379,http://127.0.0.1:2379 | false
+          https://0.0.0.0:2379,http://localhost:2378  | false
+          https://10.0.0.1:2379,http://[::1]:2379     | false
+          https://10.0.0.1:2379,http://10.0.0.1:2378  | true
+          http://0.0.0.0:2379                         | true
+          """)
+  void clients_onlyAnHttpUrlBeyondLoopbackAdmitsAnyone(String urls, boolean admitsAnyone) {
+    Flags flags =
+        flags(
+            "--auto-tls",
+            "--listen-client-urls=" + urls,
+            "--listen-metrics-urls=http://0.0.0.0:2381");
+
+    assertThat(new GatewayOptions(flags).config().isPlaintextAllowed()).isEqualTo(admitsAnyone);
   }
 
   @Test

@@ -214,8 +214,8 @@ public final class Authenticator implements AutoCloseable {
    * Completes when the users are loaded. A member that was down may have missed that authentication
    * was enabled, so it must contact the cluster once.
    *
-   * @param needsOthers whether the request needs the cluster anyway; if not, this member's local
-   *     state is enough to reject no client
+   * @param needsOthers whether the request needs the cluster anyway, or its client a login; if not,
+   *     this member's local state is enough to reject no client
    */
   public CompletableFuture<?> ready(boolean needsOthers) {
     return needsOthers

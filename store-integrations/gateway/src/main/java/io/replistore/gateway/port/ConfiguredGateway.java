@@ -43,7 +43,6 @@ public final class ConfiguredGateway implements OpenGateway {
     this.rootPassword = rootPassword;
     GatewayConfig.Builder builder = GatewayConfig.builder();
     values.forEach((name, value) -> set(builder, name, value));
-    // Without client certificates, TLS would let anyone in.
     tls.ifPresent(contexts -> builder.tls(new GatewayTls(contexts, true)));
     if (peersUseTls) {
       builder.peersUseTls();

@@ -1,5 +1,6 @@
 package io.replistore.gateway.port;
 
+import java.net.SocketAddress;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.replistore.gateway.rpc.GrpcCallers;
@@ -43,7 +44,6 @@ final class ProtocolDetector extends ChannelInboundHandlerAdapter {
   private final Optional<ServerTls> tls;
   private final List<ListenEndpoint> listeners;
   private final ConnectionCount count;
-  private final ConnectionResources connection;
 
   // Confined to the connection's thread.
   private ByteBuf read = Unpooled.EMPTY_BUFFER;
@@ -61,7 +61,6 @@ final class ProtocolDetector extends ChannelInboundHandlerAdapter {
     this.tls = tls;
     this.listeners = listeners;
     this.count = count;
-    this.connection = protocols.connections().get();
   }
 
   @Override
@@ -107,15 +106,17 @@ final class ProtocolDetector extends ChannelInboundHandlerAdapter {
     int length = Math.min(read.readableBytes(), PREFACE.length);
     boolean isPreface =
         ByteBufUtil.equals(read, read.readerIndex(), Unpooled.wrappedBuffer(PREFACE), 0, length);
-    boolean takesCalls =
-        ListenEndpoint.of(listeners, context.channel().localAddress()).takesCalls();
+    SocketAddress local = context.channel().localAddress();
+    boolean takesCalls = ListenEndpoint.of(listeners, local).takesCalls();
+    ConnectionResources connection = protocols.connections().apply(local);
     if (!isPreface) {
-      transfer(context, protocols.http().handlers(session(context), takesCalls, connection));
+      transfer(
+          context, connection, protocols.http().handlers(session(context), takesCalls, connection));
     } else if (!takesCalls) {
       context.close();
     } else if (length == PREFACE.length) {
       protocols.grpcLimits().accept(grpc, connection);
-      transfer(context, InternalProtocolNegotiators.serverPlaintext().newHandler(grpc));
+      transfer(context, connection, InternalProtocolNegotiators.serverPlaintext().newHandler(grpc));
       // The handler that was just added has taken its place now.
     }
   }
@@ -125,7 +126,8 @@ final class ProtocolDetector extends ChannelInboundHandlerAdapter {
     return encryption == null ? null : encryption.engine().getSession();
   }
 
-  private void transfer(ChannelHandlerContext context, ChannelHandler... next) {
+  private void transfer(
+      ChannelHandlerContext context, ConnectionResources connection, ChannelHandler... next) {
     ChannelPipeline pipeline = context.pipeline();
     String after = context.name();
     for (ChannelHandler handler : next) {
@@ -133,7 +135,7 @@ final class ProtocolDetector extends ChannelInboundHandlerAdapter {
       pipeline.addAfter(after, name, handler);
       after = name;
     }
-    context.fireUserEventTriggered(described(context));
+    context.fireUserEventTriggered(described(context, connection));
     ByteBuf all = read;
     read = Unpooled.EMPTY_BUFFER;
     context.fireChannelRead(all);
@@ -141,7 +143,8 @@ final class ProtocolDetector extends ChannelInboundHandlerAdapter {
     pipeline.remove(this);
   }
 
-  private ProtocolNegotiationEvent described(ChannelHandlerContext context) {
+  private ProtocolNegotiationEvent described(
+      ChannelHandlerContext context, ConnectionResources connection) {
     SSLSession session = session(context);
     Attributes.Builder attributes =
         InternalProtocolNegotiationEvent.getAttributes(event).toBuilder()

@@ -100,7 +100,7 @@ public final class Authorizer {
     return authenticator.isReady()
         ? authorize(request, caller, permit)
         : authenticator
-            .ready(!Permissions.isLocal(request))
+            .ready(!Permissions.isLocal(request) || caller.needsLogin())
             .thenCompose(known -> authorize(request, caller, permit));
   }
 

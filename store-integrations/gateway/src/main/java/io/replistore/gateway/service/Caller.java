@@ -73,6 +73,11 @@ public record Caller(
         permit);
   }
 
+  /** Whether only a login can admit the client, so that it is rejected without authentication. */
+  boolean needsLogin() {
+    return certificates.isEmpty() && !connection.admitsAnyone();
+  }
+
   public Permit permit() {
     return Objects.requireNonNull(admitted, "the request was not admitted");
   }

@@ -1,5 +1,6 @@
 package io.replistore.gateway.service;
 
+import io.replistore.gateway.translate.EtcdStatus;
 import io.replistore.api.Result;
 import io.replistore.api.Revision;
 import io.replistore.api.cluster.Subscription;
@@ -101,6 +102,9 @@ public final class Permit implements AutoCloseable {
             ? authenticator.access(newest, caller.token(), caller.certificates())
             : authenticator.renewed(
                 before.users(), before.access(), newest, caller.token(), caller.certificates());
+    if (!newest.isOn() && caller.needsLogin()) {
+      throw EtcdStatus.CREDENTIALS_NEEDED.exception();
+    }
     CompletableFuture<Boolean> checked = access.isUnlimited() ? GRANTED : rule.check(access);
     grant = new Grant(newest, access);
     return checked;

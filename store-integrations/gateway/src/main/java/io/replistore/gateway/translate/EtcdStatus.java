@@ -65,6 +65,13 @@ public enum EtcdStatus {
   LEARNER(Status.FAILED_PRECONDITION, "etcdserver: rpc not supported for learner"),
   /** The client may not do this. */
   NOT_PERMITTED(Status.PERMISSION_DENIED, "etcdserver: permission denied"),
+  /** A client beyond loopback has no certificate, and cannot log in. etcd would admit it. */
+  CREDENTIALS_NEEDED(
+      Status.PERMISSION_DENIED,
+      "etcdserver: permission denied: beyond loopback, a client needs a certificate or a login, but"
+          + " authentication is not on; present a certificate, enable authentication through a"
+          + " loopback address of the gateway, or admit everyone with allowPlaintextOutsideLoopback"
+          + " (store-server: an http:// URL beyond loopback in --listen-client-urls)"),
   /** There is no such member. */
   MEMBER_NOT_FOUND(Status.NOT_FOUND, "etcdserver: member not found"),
   /** A peer URL is invalid. */

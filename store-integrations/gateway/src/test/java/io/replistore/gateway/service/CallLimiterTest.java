@@ -32,7 +32,7 @@ class CallLimiterTest {
                   false,
                   Optional.empty(),
                   List.of(),
-                  ConnectionResources.sharing(1 << 20, 1 << 20).get());
+                  ConnectionResources.sharing(1 << 20, 1 << 20).open(true));
       var responses =
           new ResponseQueue<>(
               ResponseQueueTest.STUCK, new SendBudget(1 << 20, 1 << 10, Runnable::run));

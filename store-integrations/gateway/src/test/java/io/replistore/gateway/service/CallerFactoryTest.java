@@ -35,7 +35,12 @@ class CallerFactoryTest {
   private static Caller caller(Optional<Duration> wanted) {
     try (ReplicatedStore store = InMemoryStore.create()) {
       return new CallerFactory(shown -> store, Runnable::run, MAX)
-          .of(wanted, false, Optional.empty(), List.of(), ConnectionResources.sharing(1, 1).get());
+          .of(
+              wanted,
+              false,
+              Optional.empty(),
+              List.of(),
+              ConnectionResources.sharing(1, 1).open(true));
     }
   }
 }

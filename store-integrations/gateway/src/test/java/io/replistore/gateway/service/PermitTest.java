@@ -43,7 +43,7 @@ class PermitTest {
                   false,
                   Optional.empty(),
                   List.of(),
-                  ConnectionResources.sharing(1, 1).get()));
+                  ConnectionResources.sharing(1, 1).open(true)));
       await()
           .until(() -> {
             System.gc();

@@ -57,7 +57,7 @@ class WrappedStoreLogTest {
                 .iterator();
         CallerFactory callers =
             new CallerFactory(shown -> stores.next(), Runnable::run, Duration.ofSeconds(5));
-        ConnectionResources connection = ConnectionResources.sharing(1, 1).get();
+        ConnectionResources connection = ConnectionResources.sharing(1, 1).open(true);
         while (stores.hasNext()) {
           callers.of(Optional.empty(), false, Optional.empty(), List.of(), connection);
         }

@@ -26,7 +26,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.function.Supplier;
 
 /** A gateway's real services on the simulated network. */
 public final class SimulatedGateway implements AutoCloseable {
@@ -34,7 +33,7 @@ public final class SimulatedGateway implements AutoCloseable {
   private static final Duration DRAIN = Duration.ofMillis(200);
 
   private final Map<String, ServerMethodDefinition<?, ?>> methods = new HashMap<>();
-  private final Supplier<ConnectionResources> resources =
+  private final ConnectionResources.Factory resources =
       ConnectionResources.sharing(BUDGET_BYTES, BUDGET_BYTES);
   private final List<Connection> sockets = new ArrayList<>();
   private final ScheduledThreadPoolExecutor deadlines = new ScheduledThreadPoolExecutor(1);
@@ -80,7 +79,7 @@ public final class SimulatedGateway implements AutoCloseable {
 
   private final class Accepted implements ConnectionListener {
     private final Attributes attributes =
-        Attributes.newBuilder().set(GrpcCallers.CONNECTION, resources.get()).build();
+        Attributes.newBuilder().set(GrpcCallers.CONNECTION, resources.open(true)).build();
     private final Map<Long, GatewayCall<?, ?>> calls = new LinkedHashMap<>();
     private Connection socket;
 

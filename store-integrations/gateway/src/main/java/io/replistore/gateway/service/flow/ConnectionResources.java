@@ -2,11 +2,11 @@ package io.replistore.gateway.service.flow;
 
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Supplier;
 
 /**
  * What one client connection holds.
  *
+ * @param admitsAnyone whether its client needs no certificate while authentication is disabled
  * @param requests memory for small requests, from their first byte until their response
  * @param uploads the same for large requests, which wait for it
  * @param backlog memory for what has arrived of the waiting requests
@@ -15,14 +15,20 @@ import java.util.function.Supplier;
  * @param readsStopNotice whether its probes have asked to be notified before the gateway stops
  */
 public record ConnectionResources(
+    boolean admitsAnyone,
     ClientMemory.Account requests,
     UploadQueue.Lane uploads,
     ClientMemory.Account backlog,
     ClientMemory.Account watches,
     AtomicInteger streams,
     AtomicBoolean readsStopNotice) {
+  /** Creates the resources of new connections. */
+  public interface Factory {
+    ConnectionResources open(boolean admitsAnyone);
+  }
+
   /** Returns a factory of connections that share budgets of these sizes. */
-  public static Supplier<ConnectionResources> sharing(long pendingBytesMax, long watchBytesMax) {
+  public static Factory sharing(long pendingBytesMax, long watchBytesMax) {
     String remedy =
         "retry later, send fewer large requests at a time (connectionCallsMax makes clients wait),"
             + " or give the server more heap";
@@ -33,8 +39,9 @@ public record ConnectionResources(
             "watchBytesMax",
             watchBytesMax,
             "cancel unused watches, streams and lock requests, or give the server more heap");
-    return () ->
+    return admitsAnyone ->
         new ConnectionResources(
+            admitsAnyone,
             requests.account(),
             uploads.lane(),
             requests.backlog(),

@@ -55,7 +55,7 @@ class LockWaiterTest {
                 false,
                 Optional.empty(),
                 List.of(),
-                ConnectionResources.sharing(1, 1).get());
+                ConnectionResources.sharing(1, 1).open(true));
     return caller.with(Permit.granted(authenticator, caller, Access::requireUser));
   }
 
