@@ -42,8 +42,8 @@ import java.util.function.UnaryOperator;
  * StoreClosedException} if it is closed, and {@link NotPermittedException} if they would write
  * through a read-only view. {@code add} also throws {@link
  * io.replistore.api.error.LimitExceededException} if the value is too long, and {@link
- * io.replistore.api.error.QueueFullException} if the queue already has as many items as {@link
- * QueueOptions#sizeMax} allows.
+ * io.replistore.api.error.QueueFullException} if the queue is {@linkplain QueueOptions#sizeMax
+ * full}.
  */
 public interface ItemQueue {
   /** The name of the queue. */

@@ -12,7 +12,9 @@ import io.replistore.api.error.InvalidArgumentException;
  * @param sizeMax the maximum number of items in the queue, including claimed ones; positive, or
  *     {@link #UNLIMITED}. The limit is enforced exactly even if several members add items at the
  *     same time. A process counts the items again only when the slots that were free have been
- *     used. The limit is not stored, so a producer without a limit is never rejected
+ *     used. The limit is not stored, so it does not bind a producer without one. For that producer,
+ *     the queue is full while the store is at 75 % of its quota and the queue's items use 25 % of
+ *     the quota
  * @param deliveriesMax how often an item is {@linkplain Claim#deliveries delivered} at most, apart
  *     from the deliveries that a {@link QueueWorker} forgives, which it never does with a limit of
  *     1; positive, or {@link #UNLIMITED}. If the last delivery ends without a completion, the item

@@ -35,6 +35,9 @@ public final class ExtensionNames {
   /** Asks for quota usage, grouped below a prefix of the given length. */
   public static final String USAGE = "usage";
 
+  /** Asks for the {@link QuotaUse}. */
+  public static final String QUOTA = "quota";
+
   /** Replies with the limit at which a request was rejected. */
   public static final String LIMIT = "limit";
 

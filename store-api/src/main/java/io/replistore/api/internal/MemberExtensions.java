@@ -10,8 +10,8 @@ import java.util.UUID;
 
 /**
  * What a member's {@link AsyncStore} offers beyond the public API, so that a gateway can give its
- * clients the same guarantees. A client implements only {@link #usage}. Only for Replistore's own
- * modules: it may change in any release.
+ * clients the same guarantees. A client implements only {@link #usage} and {@link #quotaUse}. Only
+ * for Replistore's own modules: it may change in any release.
  */
 public interface MemberExtensions {
   /** Returns the extensions of {@code store}, or the default methods if it has none. */
@@ -91,6 +91,11 @@ public interface MemberExtensions {
    */
   default byte[] ages(long after, int limit) {
     return new byte[0];
+  }
+
+  /** The quota use of the whole store, also in a namespace. Blocks on a client. */
+  default QuotaUse quotaUse() {
+    return QuotaUse.UNKNOWN;
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.replistore.client;
 
+import io.replistore.api.error.QueueFullException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -97,6 +98,18 @@ class LikeAMemberTest {
 
     assertThat(queue.size()).isZero();
     assertThatThrownBy(() -> queue.add("v".repeat(20_000))).isInstanceOf(NoSpaceException.class);
+  }
+
+  @Test
+  void backlog_leavesSpaceForOtherWriters_S12_12() {
+    var queue = client.namespace("/app/").coordination().queue("q");
+
+    assertThatThrownBy(() -> IntStream.range(0, 100).forEach(i -> queue.add("v".repeat(5_000))))
+        .isInstanceOf(QueueFullException.class);
+    assertThat(member.status().liveBytes()).isBetween(150_000L, 160_000L);
+
+    member.namespace("/app/").coordination().queue("q").consumer().poll().orElseThrow().complete();
+    queue.add("next");
   }
 
   @Test

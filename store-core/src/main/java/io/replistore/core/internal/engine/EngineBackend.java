@@ -1,5 +1,6 @@
 package io.replistore.core.internal.engine;
 
+import io.replistore.api.internal.QuotaUse;
 import io.replistore.api.AsyncStore;
 import io.replistore.api.KeyRange;
 import io.replistore.api.admin.Usage;
@@ -209,6 +210,11 @@ final class EngineBackend implements Backend {
     @Override
     public byte[] ages(long after, int limit) {
       return state.ages().export(after, limit);
+    }
+
+    @Override
+    public QuotaUse quotaUse() {
+      return usage.quotaUse();
     }
 
     @Override

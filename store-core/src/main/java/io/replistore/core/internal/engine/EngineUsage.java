@@ -1,5 +1,7 @@
 package io.replistore.core.internal.engine;
 
+import io.replistore.core.internal.store.codec.StoreSize;
+import io.replistore.api.internal.QuotaUse;
 import io.replistore.api.KeyRange;
 import io.replistore.api.admin.Usage;
 import io.replistore.api.error.OverloadedException;
@@ -22,6 +24,15 @@ final class EngineUsage {
 
   EngineUsage(LocalState state) {
     this.state = state;
+  }
+
+  /** Reads only counters. */
+  QuotaUse quotaUse() {
+    StoreSize size = state.store().meta().size();
+    return new QuotaUse(
+        state.reclaimsHistory() ? size.latestBytes() : size.liveBytes(),
+        state.limits().quotaBytes(),
+        size.writtenBytes() + size.supersededBytes());
   }
 
   Usage usage(KeyRange keys, int prefixLength) {

@@ -127,7 +127,7 @@ class FullStoreTest implements CandidateListener {
 
   @Test
   void queue_isDrained_andAcceptsItemsAgain() {
-    SharedQueue queue = store.coordination().queue("q");
+    SharedQueue queue = store.coordination().queue("q", o -> o.sizeMax(1_000));
     fill(i -> queue.add(""));
 
     drain(queue.consumer());
@@ -139,7 +139,8 @@ class FullStoreTest implements CandidateListener {
 
   @Test
   void queue_delaysItems_andMovesThemToTheDeadLetterQueue() {
-    SharedQueue queue = store.namespace("/n/").coordination().queue("q", o -> o.deliveriesMax(2));
+    SharedQueue queue =
+        store.namespace("/n/").coordination().queue("q", o -> o.deliveriesMax(2).sizeMax(1_000));
     fill(i -> queue.add("v".repeat(2_000)));
     fillWithKeys();
     long items = queue.size();
@@ -163,7 +164,7 @@ class FullStoreTest implements CandidateListener {
   void queue_withoutCompaction_isDrainedInANamespaceWithANewSession() {
     try (ReplicatedStore manual = open(AutoCompaction.off())) {
       Coordination recipes = manual.namespace("/n/").coordination();
-      SharedQueue queue = recipes.queue("q");
+      SharedQueue queue = recipes.queue("q", o -> o.sizeMax(1_000));
       fill(i -> queue.add(""));
 
       drain(recipes.openSession().queue("q").consumer());

@@ -1,5 +1,6 @@
 package io.replistore.client.internal;
 
+import io.replistore.api.internal.QuotaUse;
 import io.replistore.api.AsyncStore;
 import io.replistore.api.KeyRange;
 import io.replistore.api.StoreLimits;
@@ -134,6 +135,11 @@ final class RemoteBackend implements Backend {
       AsyncKeyValueStore kv,
       AsyncLeases leases)
       implements MemberExtensions, AsyncStore {
+    @Override
+    public QuotaUse quotaUse() {
+      return server.get().quotaUse();
+    }
+
     @Override
     public Usage usage(KeyRange keys, int prefixLength) {
       return server.get().usage(keys, prefixLength);

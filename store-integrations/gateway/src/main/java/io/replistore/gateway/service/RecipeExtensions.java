@@ -41,6 +41,9 @@ public final class RecipeExtensions {
     if (!member.isMember()) {
       return;
     }
+    if (extensions.get(ExtensionNames.QUOTA) != null) {
+      extensions.reply(ExtensionNames.QUOTA, member.quotaUse().encode());
+    }
     String after = extensions.get(ExtensionNames.AGES_AFTER);
     if (after != null && REVISION.matcher(after).matches()) {
       extensions.reply(

@@ -1,5 +1,6 @@
 package io.replistore.core.internal.frontend.scope;
 
+import io.replistore.api.internal.QuotaUse;
 import io.replistore.api.AsyncStore;
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
@@ -296,6 +297,11 @@ public final class ScopedStore implements ReplicatedStore {
     @Override
     public byte[] ages(long after, int limit) {
       return extensions.ages(after, limit);
+    }
+
+    @Override
+    public QuotaUse quotaUse() {
+      return extensions.quotaUse();
     }
 
     @Override

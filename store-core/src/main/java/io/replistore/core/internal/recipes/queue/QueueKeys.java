@@ -93,6 +93,10 @@ public record QueueKeys(RecipeKeys keys) {
     return itemDirectory().all();
   }
 
+  KeyRange values() {
+    return keys.inner("value").all();
+  }
+
   /** The range that consumers watch. */
   KeyRange followed() {
     return KeyRange.closedOpen(keys.key(CLAIM), keys.key("line0"));

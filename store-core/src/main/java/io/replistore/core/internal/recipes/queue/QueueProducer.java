@@ -25,7 +25,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Adds items to a queue, within its bound. {@link QueueCount} explains how that is enforced. */
+/**
+ * Adds items to a queue, within its bound. {@link QueueCount} explains how that is enforced. A
+ * queue without one has the {@link BacklogLimit}.
+ */
 final class QueueProducer {
   private final QueueStorage queue;
   private final QueueKeys keys;
@@ -46,6 +49,7 @@ final class QueueProducer {
   /** Adds an item whose item ID starts with {@code prefix}. */
   Revision add(String prefix, Bytes value) {
     queue.sessions().checkPermitted("add");
+    checkBacklog(value);
     String id = newItemId(prefix);
     RequestTimeouts timing = queue.timeoutsOfCall();
     try {
@@ -61,12 +65,20 @@ final class QueueProducer {
   /** The parts of a transaction that does the same as {@link #add}. */
   QueueAddition addition(String prefix, Bytes value) {
     queue.sessions().checkPermitted("addition");
+    checkBacklog(value);
     String id = newItemId(prefix);
     List<Compare> guard = new ArrayList<>(List.of(Compare.notExists(keys.item(id))));
     if (isBounded()) {
       guard.addAll(guardOfAddition());
     }
     return new QueueAddition(guard, counted(puts(id, value)));
+  }
+
+  /** A dead-letter queue accepts every item. */
+  private void checkBacklog(Bytes value) {
+    if (!isBounded() && queue.parent() == null) {
+      BacklogLimit.of(queue).check(queue, value);
+    }
   }
 
   /** The caller retries a false guard, so the latest count is checked here instead of there. */

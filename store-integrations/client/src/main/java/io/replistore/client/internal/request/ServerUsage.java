@@ -1,5 +1,6 @@
 package io.replistore.client.internal.request;
 
+import io.replistore.api.internal.QuotaUse;
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.admin.Usage;
@@ -28,6 +29,14 @@ public record ServerUsage(Calls calls, Ticker ticker, Duration requestTimeout) {
 
   /** What a measurement may add to a request. */
   private static final Duration MEASURING = Duration.ofSeconds(10);
+
+  /** {@link QuotaUse#UNKNOWN} if the server does not report it. Blocks. */
+  public QuotaUse quotaUse() {
+    Deadline deadline = Deadline.after(requestTimeout, ticker);
+    return BlockingWaits.result(Questions.ask(calls, ExtensionNames.QUOTA, "1", deadline))
+        .map(QuotaUse::decode)
+        .orElse(QuotaUse.UNKNOWN);
+  }
 
   /** Measures {@code keys}, grouped below their first {@code prefixLength} bytes. Blocks. */
   public Usage usage(KeyRange keys, int prefixLength) {

@@ -1,0 +1,109 @@
+package io.replistore.core.internal.recipes.queue;
+
+import io.replistore.api.Bytes;
+import io.replistore.api.KeyRange;
+import io.replistore.api.error.NotPermittedException;
+import io.replistore.api.error.QueueFullException;
+import io.replistore.api.error.UnavailableException;
+import io.replistore.api.internal.MemberExtensions;
+import io.replistore.api.internal.QuotaUse;
+import io.replistore.api.kv.Compare;
+import io.replistore.core.internal.recipes.runtime.BlockingWaits;
+import io.replistore.core.internal.recipes.runtime.RecipeStore;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps a queue without {@code sizeMax} from taking the last quarter of the quota from other
+ * writers. One instance serves all queues of a store. Thread-safe.
+ *
+ * <p>Measuring a backlog scans it. So that is done only while the store is at 75 %, and repeated
+ * only when the store's {@linkplain QuotaUse#turnoverBytes turnover}, which includes the writes of
+ * all processes, could have moved the backlog across its limit.
+ */
+final class BacklogLimit {
+  /** About what an item's two keys count without the payload. */
+  private static final int ITEM_BYTES = 700;
+
+  /** Forgetting a queue only costs another measurement. */
+  private static final int QUEUES_MAX = 1_024;
+
+  private final QuotaGauge gauge = new QuotaGauge();
+  private final Map<Map.Entry<RecipeStore, Bytes>, Backlog> backlogs = new ConcurrentHashMap<>();
+
+  /** Held while measuring, so that concurrent producers share the result. */
+  private final ReentrantLock measuring = new ReentrantLock();
+
+  /** The size of a queue's items, which applies while the turnover is within {@code margin}. */
+  private record Backlog(long bytes, long turnover, long margin) {
+    boolean isValid(QuotaUse use) {
+      return Math.abs(use.turnoverBytes() - turnover) < margin; // a restore takes it back
+    }
+  }
+
+  static BacklogLimit of(QueueStorage queue) {
+    return queue.sessions().registry().common(BacklogLimit.class, BacklogLimit::new);
+  }
+
+  private static long quarter(QuotaUse use) {
+    return use.quotaBytes() / 4;
+  }
+
+  /** Throws {@link QueueFullException} unless {@code queue} may take another item. */
+  void check(QueueStorage queue, Bytes value) {
+    QuotaUse use = gauge.beforeAdding(queue, ITEM_BYTES + value.length());
+    if (use.quotaBytes() == 0 || use.usedBytes() < 3 * quarter(use)) {
+      return;
+    }
+    long bytes = backlog(queue, use).bytes();
+    if (bytes >= quarter(use) && hasItems(queue)) {
+      gauge.invalidate();
+      throw new QueueFullException(queue.recipe(), bytes, use.usedBytes(), use.quotaBytes());
+    }
+  }
+
+  /** Linearizable, whereas a measurement may be an estimate, or from a member that lags. */
+  private static boolean hasItems(QueueStorage queue) {
+    return !queue.store().txn().when(Compare.notExists(queue.keys().items())).commit().succeeded();
+  }
+
+  private Backlog backlog(QueueStorage queue, QuotaUse use) {
+    var key = Map.entry(queue.store(), queue.keys().added());
+    Backlog known = backlogs.get(key);
+    if (known != null && known.isValid(use)) {
+      return known;
+    }
+    BlockingWaits.lock(measuring);
+    try {
+      if (backlogs.size() > QUEUES_MAX) {
+        backlogs.clear();
+      }
+      known = backlogs.get(key);
+      if (known == null || !known.isValid(use)) {
+        known = measure(queue, use, known);
+        backlogs.put(key, known);
+      }
+      return known;
+    } finally {
+      measuring.unlock();
+    }
+  }
+
+  private static Backlog measure(QueueStorage queue, QuotaUse use, @Nullable Backlog previous) {
+    try {
+      long bytes = bytesOf(queue, queue.keys().items()) + bytesOf(queue, queue.keys().values());
+      long margin = Math.max(Math.abs(bytes - quarter(use)), QuotaGauge.tolerance(use));
+      return new Backlog(bytes, use.turnoverBytes(), margin);
+    } catch (NotPermittedException | UnavailableException e) {
+      // A producer that may only write must keep working, and the add itself reports an outage.
+      long bytes = previous == null ? 0 : previous.bytes();
+      return new Backlog(bytes, use.turnoverBytes(), QuotaGauge.tolerance(use));
+    }
+  }
+
+  private static long bytesOf(QueueStorage queue, KeyRange keys) {
+    return MemberExtensions.of(queue.store().async()).usage(keys, 0).total().currentBytes();
+  }
+}

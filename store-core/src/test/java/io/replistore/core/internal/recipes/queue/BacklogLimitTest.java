@@ -1,0 +1,216 @@
+package io.replistore.core.internal.recipes.queue;
+
+import io.replistore.core.internal.recipes.session.SessionRegistry;
+import io.replistore.core.internal.recipes.runtime.RecipeStore;
+import io.replistore.core.internal.recipes.coordination.Recipes;
+import io.replistore.core.internal.recipes.coordination.RecipeStores;
+import java.lang.reflect.Proxy;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.replistore.api.AsyncStore;
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.coordination.Coordination;
+import io.replistore.api.coordination.QueueConsumer;
+import io.replistore.api.coordination.SharedQueue;
+import io.replistore.api.error.NoSpaceException;
+import io.replistore.api.error.NotPermittedException;
+import io.replistore.api.error.QueueFullException;
+import io.replistore.api.internal.MemberExtensions;
+import io.replistore.core.InMemoryStore;
+import io.replistore.core.internal.recipes.Proxies;
+import io.replistore.core.internal.recipes.TestContexts;
+import io.replistore.core.time.ManualTicker;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Queues without {@code sizeMax} in a store that fills up. */
+class BacklogLimitTest {
+  private static final int QUOTA = 400_000;
+  private static final String ITEM = "v".repeat(1_000);
+
+  private final ManualTicker ticker = new ManualTicker();
+  private final ReplicatedStore store =
+      InMemoryStore.create(
+          o -> o.ticker(ticker).limits(o.limits().toBuilder().quotaBytes(QUOTA).build()));
+  private final Coordination recipes = store.namespace("/n/").coordination();
+  private final SharedQueue queue = recipes.queue("q", o -> o.deliveriesMax(2));
+
+  @AfterEach
+  void close() {
+    store.close();
+  }
+
+  private static void repeat(int times, Runnable action) {
+    IntStream.range(0, times).forEach(i -> action.run());
+  }
+
+  private static void fill(Runnable add) {
+    assertThatThrownBy(() -> repeat(1_000, add)).isInstanceOf(QueueFullException.class);
+  }
+
+  private long usedPercent() {
+    return (store.status().liveBytes() - store.monitoring().reclaimableBytes()) * 100 / QUOTA;
+  }
+
+  private void fillWithKeys(int percent) {
+    while (usedPercent() < percent) {
+      store.kv().put("/data/" + store.status().revision(), ITEM);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"fifo", "priority", "delay", "outbox"})
+  void withoutAConsumer_leavesAQuarterToOtherWriters_S12_12(String kind) {
+    fill(() -> {
+      switch (kind) {
+        case "fifo" -> queue.add(ITEM);
+        case "priority" -> recipes.priorityQueue("q").add(ITEM, 1);
+        case "delay" -> recipes.delayQueue("q").add(ITEM, Duration.ofDays(1));
+        default -> store.namespace("/n/").txn().then(queue.addition(ITEM).operations()).commit();
+      }
+    });
+
+    assertThat(usedPercent()).isEqualTo(75);
+    store.kv().put("/orders/7", ITEM);
+    recipes.lock("billing").tryLock().orElseThrow().close();
+    recipes.queue("other").add(ITEM);
+    store.coordination().queue("q").add(ITEM);
+  }
+
+  @Test
+  void error_namesTheSizes_theLimit_andTheRemedy() {
+    fill(() -> queue.add(ITEM));
+
+    assertThatThrownBy(() -> queue.add(ITEM))
+        .hasMessageContainingAll(
+            "queue \"q\"", "25 %", "75 %", "set sizeMax", "backlogBytes: 30", "quotaBytes: 400000");
+  }
+
+  @Test
+  void besideOtherData_getsAQuarter_andAcceptsAgainBelowIt() {
+    fillWithKeys(60);
+    fill(() -> queue.add(ITEM));
+    assertThat(usedPercent()).isBetween(85L, 87L);
+
+    QueueConsumer consumer = queue.consumer();
+    repeat(8, () -> consumer.poll().orElseThrow().complete());
+
+    queue.add(ITEM);
+  }
+
+  @Test
+  void addsOfOtherProcesses_count() {
+    fillWithKeys(50);
+    repeat(10, () -> queue.add(ITEM));
+    store.kv().put("/large", "v".repeat(QUOTA / 4));
+    queue.add(ITEM);
+    store.kv().delete("/large");
+
+    repeat(60, () -> recipes.queue("q", o -> o.sizeMax(1_000)).add(ITEM));
+
+    assertThatThrownBy(() -> queue.add(ITEM)).isInstanceOf(QueueFullException.class);
+  }
+
+  @Test
+  void consumerKeepsUp_nothingIsRejected_althoughTheHistoryFillsTheStore() {
+    fillWithKeys(80);
+    QueueConsumer consumer = queue.consumer();
+    queue.add(ITEM);
+
+    repeat(
+        300,
+        () -> {
+          queue.add(ITEM);
+          consumer.poll().orElseThrow().complete();
+        });
+  }
+
+  @Test
+  void historyThatTheStoreCompacts_doesNotCount() {
+    repeat(100, () -> queue.add(ITEM));
+    while (store.status().liveBytes() < QUOTA * 0.8) {
+      store.kv().put("/state", ITEM);
+    }
+
+    queue.add(ITEM);
+  }
+
+  @Test
+  void fullQueue_retriesDeadLettersAndRedrives_andIsOpenOnceEmpty() {
+    fill(() -> queue.add(ITEM));
+    fillWithKeys(80);
+    int items = (int) queue.size();
+    QueueConsumer consumer = queue.consumer();
+
+    repeat(2, () -> consumer.poll().orElseThrow().release());
+    queue.deadLetters().consumer().poll().orElseThrow().redrive();
+    assertThatThrownBy(() -> queue.add(ITEM)).isInstanceOf(QueueFullException.class);
+    repeat(2 * items, () -> consumer.poll().orElseThrow().release());
+
+    assertThat(queue.deadLetters().size()).isEqualTo(items);
+    queue.deadLetters().add(ITEM);
+    repeat(2, () -> queue.add(ITEM));
+  }
+
+  @Test
+  void backlog_isMeasuredOnlyInAFillingStore_andRarely() {
+    AtomicInteger scans = new AtomicInteger();
+    SharedQueue observed = queueThatBeforeEachScan(scans::incrementAndGet);
+
+    repeat(150, () -> observed.add(ITEM));
+    assertThat(scans).hasValue(0);
+
+    repeat(20, () -> fill(() -> observed.add(ITEM)));
+    assertThat(scans).as("scans of the items and of their values").hasValue(2);
+  }
+
+  @Test
+  void producerThatMayNotRead_isNotRejected() {
+    SharedQueue writeOnly =
+        queueThatBeforeEachScan(() -> {
+          throw new NotPermittedException("usage", "roles of the user");
+        });
+    fillWithKeys(80);
+
+    writeOnly.add(ITEM);
+  }
+
+  interface OfMember extends AsyncStore, MemberExtensions {}
+
+  private SharedQueue queueThatBeforeEachScan(Runnable action) {
+    Object async =
+        Proxy.newProxyInstance(
+            getClass().getClassLoader(),
+            new Class<?>[] {OfMember.class},
+            (proxy, method, args) -> {
+              if (method.getName().equals("usage")) {
+                action.run();
+              }
+              return Proxies.call(store.async(), method, args);
+            });
+    ReplicatedStore observed =
+        Proxies.of(
+            ReplicatedStore.class,
+            store,
+            (method, args) ->
+                method.getName().equals("async") ? async : Proxies.call(store, method, args));
+    RecipeStore own = RecipeStores.of(observed);
+    SessionRegistry registry = new SessionRegistry(own, TestContexts.of(Runnable::run, ticker));
+    return new Recipes(registry).over(observed, own).queue("q");
+  }
+
+  @Test
+  void storeThatIsOneQueue_usesTheWholeQuotaWithASizeMax() {
+    SharedQueue only = recipes.queue("q", o -> o.sizeMax(1_000_000));
+
+    assertThatThrownBy(() -> repeat(1_000, () -> only.add(ITEM)))
+        .isInstanceOf(NoSpaceException.class);
+    assertThat(usedPercent()).isGreaterThan(90);
+  }
+}
