@@ -37,7 +37,8 @@ import java.util.function.UnaryOperator;
  * looks for the item in the store. It throws {@link IndeterminateException} only if the item is not
  * there: it may already have been completed, may still be added, or may never be.
  *
- * <p><b>Threads.</b> Thread-safe. Calls block for at most the store's request timeout. They throw
+ * <p><b>Threads.</b> Thread-safe. Calls block for at most the store's request timeout, except that
+ * in a store at 75 % of its quota, an occasional {@code add} first measures the queue. They throw
  * {@link UnavailableException} if the store could not be reached and nothing has changed, {@link
  * StoreClosedException} if it is closed, and {@link NotPermittedException} if they would write
  * through a read-only view. {@code add} also throws {@link

@@ -1,7 +1,7 @@
 package io.replistore.core.internal.recipes.queue;
 
 import io.replistore.api.Bytes;
-import io.replistore.api.KeyRange;
+import io.replistore.api.admin.Usage;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.QueueFullException;
 import io.replistore.api.error.UnavailableException;
@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  * all processes, could have moved the backlog across its limit.
  */
 final class BacklogLimit {
-  /** About what an item's two keys count without the payload. */
-  private static final int ITEM_BYTES = 700;
+  /** About what each of an item's two keys counts without its value. */
+  private static final int KEY_BYTES = 330;
 
   /** Forgetting a queue only costs another measurement. */
   private static final int QUEUES_MAX = 1_024;
@@ -53,7 +53,7 @@ final class BacklogLimit {
 
   /** Throws {@link QueueFullException} unless {@code queue} may take another item. */
   void check(QueueStorage queue, Bytes value) {
-    QuotaUse use = gauge.beforeAdding(queue, ITEM_BYTES + value.length());
+    QuotaUse use = gauge.beforeAdding(queue, 2L * KEY_BYTES + value.length());
     if (use.quotaBytes() == 0 || use.usedBytes() < 3 * quarter(use)) {
       return;
     }
@@ -93,7 +93,7 @@ final class BacklogLimit {
 
   private static Backlog measure(QueueStorage queue, QuotaUse use, @Nullable Backlog previous) {
     try {
-      long bytes = bytesOf(queue, queue.keys().items()) + bytesOf(queue, queue.keys().values());
+      long bytes = bytesOf(queue);
       long margin = Math.max(Math.abs(bytes - quarter(use)), QuotaGauge.tolerance(use));
       return new Backlog(bytes, use.turnoverBytes(), margin);
     } catch (NotPermittedException | UnavailableException e) {
@@ -103,7 +103,10 @@ final class BacklogLimit {
     }
   }
 
-  private static long bytesOf(QueueStorage queue, KeyRange keys) {
-    return MemberExtensions.of(queue.store().async()).usage(keys, 0).total().currentBytes();
+  /** Scans only the payloads, because each item's other key is nearly empty. */
+  private static long bytesOf(QueueStorage queue) {
+    Usage.Part values =
+        MemberExtensions.of(queue.store().async()).usage(queue.keys().values(), 0).total();
+    return values.currentBytes() + values.keys() * KEY_BYTES;
   }
 }

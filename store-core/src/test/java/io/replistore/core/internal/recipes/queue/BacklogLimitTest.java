@@ -167,7 +167,7 @@ class BacklogLimitTest {
     assertThat(scans).hasValue(0);
 
     repeat(20, () -> fill(() -> observed.add(ITEM)));
-    assertThat(scans).as("scans of the items and of their values").hasValue(2);
+    assertThat(scans).hasValue(1);
   }
 
   @Test
