@@ -16,7 +16,10 @@ import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.internal.Log;
+import java.io.File;
 import java.nio.charset.Charset;
+import java.nio.file.Files;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -36,6 +39,10 @@ class ArchitectureTest {
   private static final String RECIPES = INTERNAL + ".recipes";
   private static final String STORE = INTERNAL + ".store";
   private static final String COMMON = INTERNAL + ".common";
+
+  /** Belongs to no layer, because all of them log. */
+  private static final String LOG = COMMON + ".log";
+
   private static final Architecture ARCHITECTURE = new Architecture(CORE, "io.replistore.api");
 
   /**
@@ -117,7 +124,8 @@ class ArchitectureTest {
         layeredArchitecture()
             .consideringOnlyDependenciesInLayers()
             .ensureAllClassesAreContainedInArchitectureIgnoring(
-                resideOutsideOfPackages(STORE + ".*..", COMMON + ".*.."))
+                resideOutsideOfPackages(STORE + ".*..", COMMON + ".*..")
+                    .or(resideInAnyPackage(LOG)))
             .layer("apply")
             .definedBy(STORE + ".apply..")
             .layer("backup")
@@ -287,6 +295,7 @@ class ArchitectureTest {
                     .and(
                         resideOutsideOfPackages(
                             RECIPES + "..",
+                            LOG,
                             COMMON + ".memory..",
                             COMMON + ".duty..",
                             COMMON + ".threads..",
@@ -320,11 +329,12 @@ class ArchitectureTest {
   void tools_doNotDependOnTheStore() {
     ARCHITECTURE.check(
         noClasses()
-            .that(resideInAnyPackage(COMMON + ".util.."))
+            .that(resideInAnyPackage(COMMON + ".util..", LOG))
             .should()
             .dependOnClassesThat(
                 resideInAnyPackage("io.replistore..")
-                    .and(resideOutsideOfPackages(COMMON + ".util.."))),
+                    .and(resideOutsideOfPackages(COMMON + ".util..", LOG))
+                    .and(DescribedPredicate.not(JavaClass.Predicates.equivalentTo(Log.class)))),
         Violation.dependency(COMMON + ".util", "io.replistore.api"));
   }
 
@@ -349,6 +359,22 @@ class ArchitectureTest {
             .dependOnClassesThat()
             .resideInAnyPackage("org.rocksdb.."),
         Violation.member(STORE + ".storage", "org.rocksdb.RocksDB database;"));
+  }
+
+  @Test
+  void directories_areCreatedOnlyByPrivateFiles() {
+    ARCHITECTURE.check(
+        noClasses()
+            .that()
+            .doNotHaveSimpleName("PrivateFiles")
+            // Verifies the owner of its directory, which others could have created.
+            .and()
+            .doNotHaveSimpleName("NativeLibraryCache")
+            .should()
+            .accessTargetWhere(
+                memberOf(Files.class, "createDirectory", "createDirectories")
+                    .or(memberOf(File.class, "mkdir", "mkdirs"))),
+        Violation.expression(STORE + ".backup", "new java.io.File(\"a\").mkdirs()"));
   }
 
   @Test

@@ -1,6 +1,8 @@
 package io.replistore.raft;
 
 import io.replistore.api.error.InvalidConfigException;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.tls.Plaintext;
 import io.replistore.core.internal.common.util.HostPort;
 import io.replistore.core.internal.common.util.LocalAddresses;
@@ -11,15 +13,13 @@ import java.net.Socket;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Handles a member whose host name resolves to loopback on its own machine, as on Debian and
  * Ubuntu. Peers resolve that name to another address, where nothing would listen.
  */
 final class LoopbackName {
-  private static final Logger log = LoggerFactory.getLogger(LoopbackName.class);
+  private static final Log log = Slf4jLog.of(LoopbackName.class);
 
   /** Hosts that mean the same on every machine: IP addresses and {@code localhost}. */
   private static final Pattern UNAMBIGUOUS =

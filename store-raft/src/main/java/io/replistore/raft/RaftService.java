@@ -5,8 +5,10 @@ import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.api.internal.Log;
 import io.replistore.api.internal.OpenGateway;
 import io.replistore.core.BackupFolder;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.settings.Settings;
 import io.replistore.core.internal.common.settings.SettingsReader;
 import io.replistore.core.internal.store.backup.format.BackupHeaders;
@@ -19,8 +21,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A member with its scheduled backups and its gateway, all from one properties file.
@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * }</pre>
  */
 public final class RaftService implements AutoCloseable {
-  private static final Logger log = LoggerFactory.getLogger(RaftService.class);
+  private static final Log log = Slf4jLog.of(RaftService.class);
 
   private static final Duration READY_TIMEOUT = Duration.ofDays(1);
 

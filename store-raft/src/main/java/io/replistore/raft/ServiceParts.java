@@ -3,6 +3,8 @@ package io.replistore.raft;
 import io.replistore.api.coordination.LeaderWorker;
 import io.replistore.api.coordination.QueueWorker;
 import io.replistore.api.coordination.ScheduledJob;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.util.DaemonThreadFactory;
 import io.replistore.core.internal.common.util.DaemonThreadFactory.DaemonThread;
 import java.util.ArrayList;
@@ -11,12 +13,10 @@ import java.util.List;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Closes the parts of a {@link RaftService}. */
 final class ServiceParts {
-  private static final Logger log = LoggerFactory.getLogger(RaftService.class);
+  private static final Log log = Slf4jLog.of(RaftService.class);
 
   private final ThreadFactory factory;
   private final AtomicReference<@Nullable Error> firstError = new AtomicReference<>();

@@ -22,6 +22,8 @@ import io.replistore.core.internal.store.members.MemberChange;
 import io.replistore.raft.internal.common.wire.PeerCall;
 import io.replistore.raft.internal.control.membership.change.MembershipLeader;
 import io.replistore.raft.internal.control.membership.plan.MembershipController;
+import java.io.File;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -187,6 +189,17 @@ class ArchitectureTest {
                 "java..",
                 "org.jspecify.annotations.."),
         Violation.dependency(INTERNAL + ".common.wire", INTERNAL + ".common.peers"));
+  }
+
+  @Test
+  void directories_areCreatedOnlyByPrivateFiles() {
+    ARCHITECTURE.check(
+        noClasses()
+            .should()
+            .accessTargetWhere(
+                memberOf(Files.class, "createDirectory", "createDirectories")
+                    .or(memberOf(File.class, "mkdir", "mkdirs"))),
+        Violation.expression(INTERNAL + ".io.disk", "new java.io.File(\"a\").mkdirs()"));
   }
 
   @Test

@@ -10,8 +10,10 @@ import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.InvalidRangeException;
 import io.replistore.api.error.NoLeaderException;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.api.internal.Log;
 import io.replistore.api.watch.WatchSignal;
 import io.replistore.core.InMemoryOptions;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.util.Closer;
 import io.replistore.core.time.ManualTicker;
 import io.replistore.core.time.Ticker;
@@ -21,8 +23,6 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * An in-memory store with a manual clock, which a unit test can make fail as a cluster would. Each
@@ -67,7 +67,7 @@ import org.slf4j.LoggerFactory;
  * <p>Thread-safe.
  */
 public final class TestStore implements AutoCloseable {
-  private static final Logger log = LoggerFactory.getLogger(TestStore.class);
+  private static final Log log = Slf4jLog.of(TestStore.class);
   private static final String FIRST = "a";
 
   private final ManualTicker clock;

@@ -1,5 +1,7 @@
 package io.replistore.core.time;
 
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.util.Nanos;
 import io.replistore.core.internal.common.util.Upkeep;
 import java.time.Duration;
@@ -9,8 +11,6 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A clock that only moves when a test calls {@link #advance}. Tasks that become due run on the
@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * }</pre>
  */
 public final class ManualTicker implements Ticker {
-  private static final Logger log = LoggerFactory.getLogger(ManualTicker.class);
+  private static final Log log = Slf4jLog.of(ManualTicker.class);
 
   // Held while the time moves, so that concurrent calls of advance run one after the other. Other
   // threads can read the time meanwhile, and schedule tasks, which only needs the lock below.

@@ -22,7 +22,7 @@ class ArchitectureTest {
     ARCHITECTURE.check(
         layeredArchitecture()
             .consideringOnlyDependenciesInLayers()
-            .ensureAllClassesAreContainedInArchitectureIgnoring(ROOT)
+            .ensureAllClassesAreContainedInArchitectureIgnoring(ROOT, ROOT + ".log")
             .layer("translate")
             .definedBy(ROOT + ".translate")
             .layer("auth")

@@ -1,6 +1,7 @@
 package io.replistore.micrometer;
 
 import io.replistore.api.error.StoreClosedException;
+import io.replistore.api.internal.Log;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -104,7 +105,9 @@ final class BackgroundReading<T> {
     boolean isExpected = cause instanceof StoreClosedException || !context.isCurrent.getAsBoolean();
     if (!isExpected && now - nextLogNanos >= 0) {
       nextLogNanos = now + LOG_INTERVAL.toNanos();
-      log.warn("cannot read recipes for their gauges, which report NaN recipes={}", subject, cause);
+      log.warn(
+          "cannot read recipes for their gauges, which report NaN recipes={}",
+          Log.escaped(subject, cause));
     }
   }
 }

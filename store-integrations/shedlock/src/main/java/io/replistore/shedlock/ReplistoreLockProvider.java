@@ -7,6 +7,7 @@ import io.replistore.api.cluster.Role;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.LeaseNotFoundException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.Log;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.lease.LeaseId;
@@ -116,7 +117,9 @@ public final class ReplistoreLockProvider implements ExtensibleLockProvider, Aut
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException e) {
-      log.warn("closing with locks that stay held until lockAtMostFor is over locks={}", held);
+      log.warn(
+          "closing with locks that stay held until lockAtMostFor is over locks={}",
+          Log.escaped(held));
     }
   }
 

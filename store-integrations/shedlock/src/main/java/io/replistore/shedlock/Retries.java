@@ -2,6 +2,7 @@ package io.replistore.shedlock;
 
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.api.internal.Log;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -57,14 +58,18 @@ final class Retries {
       release.run();
     } catch (UnavailableException | IndeterminateException e) {
       if (delay == DELAY_MIN_MILLIS) {
-        log.info("retrying a release in the background lock={} cause=\"{}\"", lock, e.toString());
+        log.info(
+            "retrying a release in the background lock={} cause=\"{}\"",
+            Log.escaped(lock, e.toString()));
       }
       long next = Math.min(2 * delay, DELAY_MAX_MILLIS);
       var _ =
           executor.schedule(() -> attempt(lock, release, next, done), delay, TimeUnit.MILLISECONDS);
       return;
     } catch (RuntimeException e) {
-      log.warn("release failed; the lock may be held until lockAtMostFor is over lock={}", lock, e);
+      log.warn(
+          "release failed; the lock may be held until lockAtMostFor is over lock={}",
+          Log.escaped(lock, e));
     }
     done.complete(null);
   }

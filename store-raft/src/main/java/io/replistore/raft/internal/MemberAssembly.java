@@ -4,7 +4,9 @@ import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.MemberRemovedException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.Log;
 import io.replistore.core.internal.common.duty.DutyKind;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.threads.Tasks;
 import io.replistore.core.internal.common.util.Closer;
 import io.replistore.core.internal.engine.state.LocalState;
@@ -54,8 +56,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Creates the components of one incarnation of a member, starts them, and closes them in reverse
@@ -63,7 +63,7 @@ import org.slf4j.LoggerFactory;
  * references, which nothing calls before {@link #start}.
  */
 final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
-  private static final Logger log = LoggerFactory.getLogger(MemberAssembly.class);
+  private static final Log log = Slf4jLog.of(MemberAssembly.class);
 
   private final RaftStoreConfig config;
   private final MemberEnvironment environment;
@@ -304,9 +304,7 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
     stopLogging =
         new MemberObserver(context, state, control.health(), snapshots.counts())
             .begin(
-                LoggerFactory.getLogger(RaftMember.class),
-                base.threads().calls(),
-                environment.gate()::isEnded);
+                Slf4jLog.of(RaftMember.class), base.threads().calls(), environment.gate()::isEnded);
     closer.add(stopLogging);
     control.start();
     StoreException failure = context.lifecycle().availability().reportedFailure();

@@ -8,8 +8,10 @@ import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.api.internal.Log;
 import io.replistore.core.internal.common.duty.DutyStorage;
 import io.replistore.core.internal.common.health.DataCheck;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.threads.StoreThreads;
 import io.replistore.core.internal.common.util.Closer;
 import io.replistore.core.internal.common.util.ThreadFailures;
@@ -58,8 +60,6 @@ import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The components that last as long as the application's handle: the local state, the engine and the
@@ -67,7 +67,7 @@ import org.slf4j.LoggerFactory;
  * MemberAssembly} beneath them.
  */
 final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
-  private static final Logger log = LoggerFactory.getLogger(MemberStore.class);
+  private static final Log log = Slf4jLog.of(MemberStore.class);
 
   private final RaftStoreConfig config;
   private final StoreSettings settings;

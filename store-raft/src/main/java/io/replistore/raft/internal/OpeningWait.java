@@ -1,5 +1,7 @@
 package io.replistore.raft.internal;
 
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.time.Deadline;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.common.lifecycle.Lifecycle;
@@ -10,8 +12,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a member that has just opened from its application until its replica is current. Watches,
@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * wait, and is reported by its requests and its health.
  */
 final class OpeningWait {
-  private static final Logger log = LoggerFactory.getLogger(RaftMember.class);
+  private static final Log log = Slf4jLog.of(RaftMember.class);
 
   /** Enough for a failover, and short enough for a program that opens its members in turn. */
   private static final Duration SEARCH_TIME = Duration.ofSeconds(1);

@@ -4,6 +4,8 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Term;
 import io.replistore.api.cluster.DirectorySummary;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.util.ThreadFailures;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.common.context.PauseGate;
@@ -24,12 +26,10 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** One member of a cluster, from when it is opened until it is closed or killed. */
 public final class RaftMember {
-  private static final Logger log = LoggerFactory.getLogger(RaftMember.class);
+  private static final Log log = Slf4jLog.of(RaftMember.class);
 
   /** The polling interval while waiting for the log to be applied. */
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(2);

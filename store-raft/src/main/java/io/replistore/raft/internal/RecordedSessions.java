@@ -2,7 +2,9 @@ package io.replistore.raft.internal;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.Log;
 import io.replistore.api.lease.LeaseId;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.threads.CoalescingTask;
 import io.replistore.core.internal.recipes.session.SessionJournal;
 import io.replistore.raft.RaftStoreConfig;
@@ -14,8 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The sessions that the next process revokes if this one crashes: its own, and those of its
@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * waits for the disk.
  */
 final class RecordedSessions implements SessionJournal {
-  private static final Logger log = LoggerFactory.getLogger(RaftMember.class);
+  private static final Log log = Slf4jLog.of(RaftMember.class);
 
   private final RaftStoreConfig config;
   private final CoalescingTask saver;

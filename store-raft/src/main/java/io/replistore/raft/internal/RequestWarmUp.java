@@ -2,12 +2,12 @@ package io.replistore.raft.internal;
 
 import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.internal.Log;
 import io.replistore.core.InMemoryStore;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.time.ManualTicker;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Loads the classes of the common requests while the first member of a JVM looks for its leader.
@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * count in no metric.
  */
 final class RequestWarmUp {
-  private static final Logger log = LoggerFactory.getLogger(RequestWarmUp.class);
+  private static final Log log = Slf4jLog.of(RequestWarmUp.class);
 
   private static final AtomicBoolean HAS_RUN = new AtomicBoolean();
   private static final String KEY = "/warm-up";

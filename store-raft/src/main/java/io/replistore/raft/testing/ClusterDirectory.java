@@ -2,6 +2,8 @@ package io.replistore.raft.testing;
 
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.StorageException;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.store.storage.DurableFiles;
 import io.replistore.core.internal.store.storage.PrivateFiles;
 import java.io.IOException;
@@ -10,8 +12,6 @@ import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.Optional;
 import java.util.UUID;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The name and the directory of a test cluster. Clusters that are open in one JVM at the same time
@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * members check it.
  */
 final class ClusterDirectory implements AutoCloseable {
-  private static final Logger log = LoggerFactory.getLogger(ClusterDirectory.class);
+  private static final Log log = Slf4jLog.of(ClusterDirectory.class);
   private static final String PREFIX = "test-";
 
   /**

@@ -1,10 +1,10 @@
 package io.replistore.server;
 
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.store.storage.EtcdMarker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps etcd and this server out of each other's data directory. Both take the same flags, and
@@ -42,7 +42,7 @@ final class EtcdData {
       EtcdMarker.write(directory);
     } catch (IOException e) {
       Path member = directory.resolve(EtcdMarker.NAME);
-      LoggerFactory.getLogger(EtcdData.class)
+      Slf4jLog.of(EtcdData.class)
           .warn("cannot create the file that stops etcd from starting here file={}", member, e);
     }
   }

@@ -1,6 +1,7 @@
 package io.replistore.server;
 
 import io.replistore.api.error.StoreException;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -16,7 +17,6 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /** Flag names and values, from the command line, the environment or a file. */
 final class Flags {
@@ -101,7 +101,7 @@ final class Flags {
   /** Logs, once, that a setting is not obeyed as given. Call it after the log level is set. */
   void warn(String message) {
     if (warnings.add(message)) {
-      LoggerFactory.getLogger(Flags.class).warn(message);
+      Slf4jLog.of(Flags.class).warn(message);
     }
   }
 

@@ -1,6 +1,7 @@
 package io.replistore.server;
 
 import io.replistore.api.error.RequestException;
+import io.replistore.api.internal.LoggedFailure;
 import io.replistore.gateway.EtcdGateway;
 import io.replistore.server.ctl.Ctl;
 import java.util.List;
@@ -76,7 +77,7 @@ public final class Main {
     try {
       server.close();
     } catch (RuntimeException e) {
-      e.printStackTrace();
+      LoggedFailure.of(e).printStackTrace();
       Runtime.getRuntime().halt(1); // during shutdown, nothing else changes the exit status
     }
   }

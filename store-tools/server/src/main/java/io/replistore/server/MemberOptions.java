@@ -1,7 +1,9 @@
 package io.replistore.server;
 
 import io.replistore.api.StoreLimits;
+import io.replistore.api.internal.Log;
 import io.replistore.api.maintenance.AutoCompaction;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.TlsConfig;
 import io.replistore.raft.internal.io.ClusterName;
@@ -16,12 +18,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import javax.net.ssl.SSLContext;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Maps flags to the member's configuration: cluster, data and limits. */
 final class MemberOptions {
-  private static final Logger log = LoggerFactory.getLogger(MemberOptions.class);
+  private static final Log log = Slf4jLog.of(MemberOptions.class);
   private static final String PEER_URL = "http://localhost:2380";
   private static final String RETENTION = "auto-compaction-retention";
   private static final List<String> PEER_CLIENT_FILES =

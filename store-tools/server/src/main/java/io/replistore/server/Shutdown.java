@@ -3,6 +3,7 @@ package io.replistore.server;
 import io.replistore.api.error.MemberRemovedException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.LoggedFailure;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -45,7 +46,7 @@ final class Shutdown {
         shutdown.fail("out of memory; increase the heap (-Xmx) and restart: " + failure);
       }
       System.err.print("Exception in thread \"" + thread.getName() + "\" ");
-      failure.printStackTrace();
+      LoggedFailure.of(failure).printStackTrace();
     });
     return shutdown;
   }

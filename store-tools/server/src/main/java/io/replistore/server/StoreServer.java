@@ -5,18 +5,18 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.gateway.EtcdGateway;
 import io.replistore.raft.RaftStore;
 import io.replistore.raft.RaftStoreConfig;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** A member and its gateway. */
 final class StoreServer implements AutoCloseable {
-  private static final Logger log = LoggerFactory.getLogger(StoreServer.class);
+  private static final Log log = Slf4jLog.of(StoreServer.class);
   private static final Bytes ANY_KEY = Bytes.utf8("health");
   private static final long RETRY_NANOS = 100_000_000;
 

@@ -2,11 +2,11 @@ package io.replistore.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reports readiness and shutdown to a systemd unit of {@code Type=notify}.
@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * discards messages that do not come from the main process.
  */
 final class Systemd {
-  private static final Logger log = LoggerFactory.getLogger(Systemd.class);
+  private static final Log log = Slf4jLog.of(Systemd.class);
 
   private final boolean isListening = !System.getenv().getOrDefault("NOTIFY_SOCKET", "").isEmpty();
   private final boolean hasSocket = Boolean.getBoolean("replistore.launcher.notifyOnStdin");

@@ -1,5 +1,7 @@
 package io.replistore.server;
 
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.gateway.EtcdGateway;
 import io.replistore.gateway.shaded.etcd.KVGrpc;
 import io.replistore.gateway.shaded.etcd.KvPb.Compare.CompareTarget;
@@ -9,15 +11,13 @@ import io.replistore.gateway.shaded.grpc.ManagedChannel;
 import io.replistore.gateway.shaded.grpc.StatusRuntimeException;
 import io.replistore.gateway.shaded.grpc.netty.NettyChannelBuilder;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A warm-up request. The first request loads the classes that all later ones need, which takes
  * longer than some clients' timeouts, so the server sends one itself before it reports readiness.
  */
 final class WarmUp {
-  private static final Logger log = LoggerFactory.getLogger(WarmUp.class);
+  private static final Log log = Slf4jLog.of(WarmUp.class);
   private static final long SECONDS_MAX = 5;
 
   private WarmUp() {}

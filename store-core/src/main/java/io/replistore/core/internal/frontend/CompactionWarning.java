@@ -2,21 +2,21 @@ package io.replistore.core.internal.frontend;
 
 import io.replistore.api.KeyRange;
 import io.replistore.api.internal.CompactionAware;
+import io.replistore.api.internal.Log;
 import io.replistore.api.watch.WatchListener;
 import io.replistore.api.watch.WatchSignal;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.time.LogThrottle;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
 import java.util.Objects;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Logs that a compaction has ended the watch of a plain listener. Such a listener usually reads
  * only the events, so the application would not notice. One per store; thread-safe.
  */
 final class CompactionWarning {
-  private static final Logger log = LoggerFactory.getLogger(CompactionWarning.class);
+  private static final Log log = Slf4jLog.of(CompactionWarning.class);
 
   /** One compaction or repair can end thousands of watches. */
   private static final Duration INTERVAL = Duration.ofMinutes(1);

@@ -3,6 +3,8 @@ package io.replistore.core.internal.frontend;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.api.cluster.TimingListener;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.threads.ListenerCall;
 import io.replistore.core.internal.common.time.AcquisitionTimer;
 import io.replistore.core.internal.common.time.RequestTimings;
@@ -16,15 +18,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Measures request latencies and reports them to all listeners. Without listeners, the cost is one
  * check of an empty list.
  */
 public final class LatencyRecorder implements TimingListener, RequestTimings {
-  private static final Logger log = LoggerFactory.getLogger(LatencyRecorder.class);
+  private static final Log log = Slf4jLog.of(LatencyRecorder.class);
 
   private final Ticker ticker;
   private final List<TimingListener> listeners = new CopyOnWriteArrayList<>();

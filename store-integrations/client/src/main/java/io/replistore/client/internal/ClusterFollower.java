@@ -9,6 +9,7 @@ import io.replistore.api.cluster.MemberHealth;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.api.internal.Log;
 import io.replistore.client.internal.route.Call;
 import io.replistore.client.internal.route.Calls;
 import io.replistore.client.internal.route.Endpoint;
@@ -17,6 +18,7 @@ import io.replistore.client.internal.route.Position;
 import io.replistore.client.internal.route.Router;
 import io.replistore.client.internal.transport.Loop;
 import io.replistore.client.internal.wire.Responses;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.time.Deadline;
 import io.replistore.core.internal.common.util.Futures;
 import io.replistore.gateway.shaded.etcd.ClusterGrpc;
@@ -36,12 +38,10 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Derives the state of the cluster from probes and member lists. Only used on the loop. */
 final class ClusterFollower {
-  private static final Logger log = LoggerFactory.getLogger(ClusterFollower.class);
+  private static final Log log = Slf4jLog.of(ClusterFollower.class);
   private static final MemberId UNKNOWN = MemberId.of("unknown");
   private static final Duration LOOKUP_INTERVAL = Duration.ofSeconds(10);
   private static final Duration LEADER_INTERVAL_MIN = Duration.ofMillis(500);

@@ -8,10 +8,12 @@ import io.replistore.api.cluster.Subscription;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.api.internal.Log;
 import io.replistore.api.view.ViewListener;
 import io.replistore.api.view.ViewSnapshot;
 import io.replistore.api.view.ViewUpdate;
 import io.replistore.gateway.GatewayAuth;
+import io.replistore.gateway.log.Slf4jLog;
 import io.replistore.gateway.shaded.grpc.StatusRuntimeException;
 import io.replistore.gateway.translate.EtcdStatus;
 import io.replistore.gateway.translate.Outcomes;
@@ -29,12 +31,10 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Authenticates clients by token or certificate, and looks up their permissions. */
 public final class Authenticator implements AutoCloseable {
-  private static final Logger log = LoggerFactory.getLogger(Authenticator.class);
+  private static final Log log = Slf4jLog.of(Authenticator.class);
 
   /** The delay before users are reloaded after a failure; clients are rejected meanwhile. */
   private static final int RETRY_MILLIS = 100;

@@ -1,6 +1,8 @@
 package io.replistore.gateway.http;
 
+import io.replistore.api.internal.Log;
 import io.replistore.gateway.http.RequestAggregator.Request;
+import io.replistore.gateway.log.Slf4jLog;
 import io.replistore.gateway.service.Caller;
 import io.replistore.gateway.service.CallerFactory;
 import io.replistore.gateway.service.flow.ConnectionResources;
@@ -20,13 +22,11 @@ import java.util.Optional;
 import java.util.Queue;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Serves the requests of one connection in order. */
 @SuppressWarnings("FutureReturnValueIgnored") // A failed write closes the connection.
 final class HttpConnection extends SimpleChannelInboundHandler<Request> {
-  private static final Logger log = LoggerFactory.getLogger(HttpConnection.class);
+  private static final Log log = Slf4jLog.of(HttpConnection.class);
 
   /** The maximum number of pipelined requests. */
   private static final int WAITING_MAX = 16;

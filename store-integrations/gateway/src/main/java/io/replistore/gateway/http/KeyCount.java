@@ -4,14 +4,14 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.Log;
 import io.replistore.api.kv.RangeResult;
+import io.replistore.gateway.log.Slf4jLog;
 import io.replistore.gateway.translate.ReservedKeys;
 import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The number of client keys, for metrics. The store usually derives a count from the previous one
@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * that counting takes at most 1 % of the time.
  */
 public final class KeyCount {
-  private static final Logger log = LoggerFactory.getLogger(KeyCount.class);
+  private static final Log log = Slf4jLog.of(KeyCount.class);
   private static final long FAST_NANOS = Duration.ofMillis(20).toNanos();
   private static final int PAUSE_FACTOR = 100;
 

@@ -2,9 +2,11 @@ package io.replistore.gateway.http;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.admin.Problem;
+import io.replistore.api.internal.Log;
 import io.replistore.api.internal.MeterTable;
 import io.replistore.api.internal.MetricsCache;
 import io.replistore.api.internal.MetricsCache.Reading;
+import io.replistore.gateway.log.Slf4jLog;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -15,12 +17,10 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.ToDoubleFunction;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Writes the {@link MeterTable} with the names that Micrometer gives it in Prometheus. */
 public final class StoreMeters {
-  private static final Logger log = LoggerFactory.getLogger(StoreMeters.class);
+  private static final Log log = Slf4jLog.of(StoreMeters.class);
   private static final List<MeterTable.Row<Reading>> STATE =
       MeterTable.ofMember(List.of("peer", "gateway", "client"));
   private static final long PAUSE_NANOS = Duration.ofSeconds(10).toNanos();

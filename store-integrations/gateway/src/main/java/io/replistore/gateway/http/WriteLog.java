@@ -1,6 +1,8 @@
 package io.replistore.gateway.http;
 
+import io.replistore.api.internal.Log;
 import io.replistore.api.internal.MessageText;
+import io.replistore.gateway.log.Slf4jLog;
 import io.replistore.gateway.service.Call;
 import io.replistore.gateway.shaded.etcd.KvPb.TxnRequest;
 import io.replistore.gateway.shaded.etcd.MaintenancePb.AlarmRequest;
@@ -8,12 +10,10 @@ import io.replistore.gateway.shaded.google.protobuf.Message;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Logs the writes of the JSON API with their user, but without keys, values or passwords. */
 final class WriteLog {
-  private static final Logger log = LoggerFactory.getLogger(WriteLog.class);
+  private static final Log log = Slf4jLog.of(WriteLog.class);
 
   /** The other unary calls count as writes, so that a new one is not missed. */
   private static final Set<String> READS =

@@ -1,17 +1,17 @@
 package io.replistore.gateway.port;
 
+import io.replistore.api.internal.Log;
+import io.replistore.gateway.log.Slf4jLog;
 import io.replistore.gateway.service.flow.LogThrottle;
 import io.replistore.gateway.shaded.netty.channel.Channel;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Counts connections, and closes those above the limit. */
 @SuppressWarnings("FutureReturnValueIgnored") // A failed write closes the connection.
 final class ConnectionCount {
-  private static final Logger log = LoggerFactory.getLogger(ConnectionCount.class);
+  private static final Log log = Slf4jLog.of(ConnectionCount.class);
 
   private final int max;
   private final AtomicInteger open = new AtomicInteger();

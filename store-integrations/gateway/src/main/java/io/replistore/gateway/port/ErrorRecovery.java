@@ -1,5 +1,7 @@
 package io.replistore.gateway.port;
 
+import io.replistore.api.internal.Log;
+import io.replistore.gateway.log.Slf4jLog;
 import io.replistore.gateway.shaded.netty.channel.EventLoopGroup;
 import io.replistore.gateway.shaded.netty.channel.IoEventLoop;
 import io.replistore.gateway.shaded.netty.channel.IoHandlerFactory;
@@ -15,8 +17,6 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a gateway working after an {@link Error} on one of its threads. The lost task may have been
@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * ones. Stopping instead would go unnoticed, because liveness covers only the store.
  */
 final class ErrorRecovery implements AutoCloseable {
-  private static final Logger log = LoggerFactory.getLogger(ErrorRecovery.class);
+  private static final Log log = Slf4jLog.of(ErrorRecovery.class);
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   static {

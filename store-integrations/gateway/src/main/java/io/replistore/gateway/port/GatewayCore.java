@@ -3,10 +3,12 @@ package io.replistore.gateway.port;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.Cluster;
 import io.replistore.api.cluster.Subscription;
+import io.replistore.api.internal.Log;
 import io.replistore.api.internal.MemberExtensions;
 import io.replistore.gateway.GatewayConfig;
 import io.replistore.gateway.GatewayLimits;
 import io.replistore.gateway.auth.Authenticator;
+import io.replistore.gateway.log.Slf4jLog;
 import io.replistore.gateway.rpc.GrpcCallers;
 import io.replistore.gateway.rpc.GrpcServices;
 import io.replistore.gateway.service.Authorizer;
@@ -34,12 +36,10 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The part of a gateway that needs no socket: its calls, and their authentication and limits. */
 public final class GatewayCore implements AutoCloseable {
-  private static final Logger log = LoggerFactory.getLogger(GatewayCore.class);
+  private static final Log log = Slf4jLog.of(GatewayCore.class);
   private static final Duration ABSENCE_MAX = Duration.ofSeconds(3);
 
   /** If clients read nothing for this long, streams waiting for send budget are rejected. */

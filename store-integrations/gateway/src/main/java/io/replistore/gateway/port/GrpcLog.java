@@ -1,7 +1,9 @@
 package io.replistore.gateway.port;
 
+import io.replistore.api.internal.LoggedFailure;
 import io.replistore.gateway.shaded.netty.handler.codec.http2.Http2Error;
 import io.replistore.gateway.shaded.netty.handler.codec.http2.Http2Exception;
+import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 
 /** Filters gRPC's own logging, which uses java.util.logging. */
@@ -14,8 +16,16 @@ final class GrpcLog {
 
   /** A client that cancels during a response is not an error, and needs no stack trace. */
   static void suppressClosedStreams() {
-    STREAMS.setFilter(entry ->
-        !(entry.getThrown() instanceof Http2Exception failure
-            && failure.error() == Http2Error.STREAM_CLOSED));
+    STREAMS.setFilter(GrpcLog::admit);
+  }
+
+  /** The exception of a stream may quote the headers of its client. */
+  private static boolean admit(LogRecord entry) {
+    Throwable thrown = entry.getThrown();
+    if (thrown instanceof Http2Exception failure && failure.error() == Http2Error.STREAM_CLOSED) {
+      return false;
+    }
+    entry.setThrown(thrown == null ? null : LoggedFailure.of(thrown));
+    return true;
   }
 }

@@ -2,6 +2,8 @@ package io.replistore.gateway.port;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.replistore.api.internal.Log;
+import io.replistore.gateway.log.Slf4jLog;
 import io.replistore.gateway.shaded.etcd.HeaderPb.ResponseHeader;
 import io.replistore.gateway.shaded.etcd.KVGrpc;
 import io.replistore.gateway.shaded.etcd.KvPb.TxnResponse;
@@ -32,8 +34,6 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Loads gRPC's request path before the first gateway of a JVM opens its port. Otherwise the first
@@ -42,7 +42,7 @@ import org.slf4j.LoggerFactory;
  * counts in no metric.
  */
 final class GrpcWarmUp {
-  private static final Logger log = LoggerFactory.getLogger(GrpcWarmUp.class);
+  private static final Log log = Slf4jLog.of(GrpcWarmUp.class);
 
   private static final AtomicBoolean HAS_RUN = new AtomicBoolean();
   private static final long SECONDS_MAX = 10;

@@ -3,6 +3,8 @@ package io.replistore.gateway.port;
 import java.net.SocketAddress;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.replistore.api.internal.Log;
+import io.replistore.gateway.log.Slf4jLog;
 import io.replistore.gateway.rpc.GrpcCallers;
 import io.replistore.gateway.rpc.GrpcStream;
 import io.replistore.gateway.service.flow.ConnectionResources;
@@ -26,13 +28,11 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Detects a connection's protocol from its first bytes, and installs the matching handlers. */
 @SuppressWarnings("FutureReturnValueIgnored") // A failed write closes the connection.
 final class ProtocolDetector extends ChannelInboundHandlerAdapter {
-  private static final Logger log = LoggerFactory.getLogger(ProtocolDetector.class);
+  private static final Log log = Slf4jLog.of(ProtocolDetector.class);
 
   /** The start of the HTTP/2 preface; no HTTP/1 method starts with it. */
   private static final byte[] PREFACE = "PRI * HTTP/2.0".getBytes(US_ASCII);

@@ -2,7 +2,9 @@ package io.replistore.gateway.service;
 
 import io.replistore.api.AsyncStore;
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.internal.Log;
 import io.replistore.api.internal.MemberExtensions;
+import io.replistore.gateway.log.Slf4jLog;
 import io.replistore.gateway.service.flow.ConnectionResources;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -16,12 +18,10 @@ import java.util.regex.Pattern;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Gives each client its view of the store. */
 public final class CallerFactory {
-  private static final Logger log = LoggerFactory.getLogger(CallerFactory.class);
+  private static final Log log = Slf4jLog.of(CallerFactory.class);
 
   private static final Pattern BEARER = Pattern.compile("^bearer +", Pattern.CASE_INSENSITIVE);
   private static final Duration TIMEOUT_MIN = Duration.ofMillis(1);

@@ -30,6 +30,8 @@ import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.error.UnsupportedFormatException;
+import io.replistore.api.internal.Log;
+import io.replistore.gateway.log.Slf4jLog;
 import io.replistore.gateway.shaded.etcd.KvPb.DeleteRangeRequest;
 import io.replistore.gateway.shaded.etcd.KvPb.PutRequest;
 import io.replistore.gateway.shaded.etcd.KvPb.TxnRequest;
@@ -43,12 +45,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Maps the store's exceptions to client errors. */
 public final class ErrorMapping {
-  private static final Logger log = LoggerFactory.getLogger(ErrorMapping.class);
+  private static final Log log = Slf4jLog.of(ErrorMapping.class);
 
   /** Most specific first. */
   private static final Map<Class<? extends Throwable>, EtcdStatus> REJECTIONS =

@@ -1,14 +1,14 @@
 package io.replistore.gateway.translate;
 
+import io.replistore.api.internal.Log;
+import io.replistore.gateway.log.Slf4jLog;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Completion callbacks for futures. */
 public final class Outcomes {
-  private static final Logger log = LoggerFactory.getLogger(Outcomes.class);
+  private static final Log log = Slf4jLog.of(Outcomes.class);
 
   private Outcomes() {}
 

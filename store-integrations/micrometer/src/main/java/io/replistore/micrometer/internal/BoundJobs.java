@@ -9,6 +9,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.TimeGauge;
 import io.replistore.api.cluster.Subscription;
+import io.replistore.api.internal.Log;
 import io.replistore.api.internal.job.LocalJobs;
 import io.replistore.api.internal.job.LocalJobs.Group;
 import io.replistore.api.internal.job.LocalJobs.Job;
@@ -88,7 +89,7 @@ final class BoundJobs implements Subscription {
           this::addGroup,
           (before, current) -> current);
     } catch (RuntimeException e) {
-      log.warn("cannot update the meters of jobs", e);
+      log.warn("cannot update the meters of jobs", Log.escaped(e));
     }
   }
 

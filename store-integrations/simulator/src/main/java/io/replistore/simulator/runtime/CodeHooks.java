@@ -10,6 +10,7 @@ import java.util.Objects;
 public final class CodeHooks {
   private static final String OBJECT = "java.lang.Object";
   private static final String LOG_FORMATTER = "org.slf4j.helpers.MessageFormatter";
+  private static final String LOG = "io.replistore.api.internal.Log";
   private static final String SHARED_EXECUTOR =
       "io.replistore.raft.internal.io.jraft.SharedExecutor";
   private static final String POOLED_BUFFER =
@@ -50,6 +51,17 @@ public final class CodeHooks {
     if (me != null) {
       me.quiet--;
     }
+  }
+
+  /** The store's log calls toString() itself, if the level is enabled. */
+  @Hook(value = BEFORE, type = LOG, methods = "escaped", anyArguments = true)
+  public static void beginEscaping() {
+    beginQuiet();
+  }
+
+  @Hook(value = AFTER, type = LOG, methods = "escaped", anyArguments = true)
+  public static void endEscaping() {
+    endQuiet();
   }
 
   /** A Raft group is registered only in the first run of a JVM. */

@@ -1,6 +1,8 @@
 package io.replistore.core.internal.common.duty;
 
 import io.replistore.api.cluster.Alarm;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.threads.CoalescingTask;
 import io.replistore.core.internal.common.time.LogThrottle;
 import io.replistore.core.time.Ticker;
@@ -12,15 +14,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Each {@link Duty} of one member or client. Has no timer, and replicates nothing. Thread-safe. */
 public final class Duties {
   private final Map<DutyKind, Duty> all = new EnumMap<>(DutyKind.class);
   private final String owner;
   private final DutyStorage storage;
-  private final Logger log;
+  private final Log log;
   private final LogThrottle failures;
   private final CoalescingTask saving;
 
@@ -31,10 +31,10 @@ public final class Duties {
 
   /** Continues from {@code storage}; {@code executor} may block on the disk. */
   public Duties(String owner, Ticker ticker, DutyStorage storage, Executor executor) {
-    this(owner, ticker, storage, executor, LoggerFactory.getLogger(Duties.class));
+    this(owner, ticker, storage, executor, Slf4jLog.of(Duties.class));
   }
 
-  Duties(String owner, Ticker ticker, DutyStorage storage, Executor executor, Logger log) {
+  Duties(String owner, Ticker ticker, DutyStorage storage, Executor executor, Log log) {
     this.owner = owner;
     this.storage = storage;
     this.log = log;

@@ -3,6 +3,7 @@ package io.replistore.core.internal.common.duty;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.Log;
 import io.replistore.api.internal.MessageText;
 import io.replistore.core.internal.common.time.LogThrottle;
 import io.replistore.core.internal.common.util.Futures;
@@ -13,7 +14,6 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.slf4j.Logger;
 
 /**
  * One kind of background work, which is overdue once it has been due for longer than its limit.
@@ -37,7 +37,7 @@ public final class Duty {
   private final DutyKind kind;
   private final String owner;
   private final Ticker ticker;
-  private final Logger log;
+  private final Log log;
   private final Runnable save;
   private final long startNanos;
   private final LogThrottle failures;
@@ -72,7 +72,7 @@ public final class Duty {
   @GuardedBy("this")
   private String reason = "";
 
-  Duty(DutyKind kind, String owner, Ticker ticker, Logger log, Runnable save) {
+  Duty(DutyKind kind, String owner, Ticker ticker, Log log, Runnable save) {
     this.kind = kind;
     this.owner = owner;
     this.ticker = ticker;

@@ -5,6 +5,8 @@ import io.replistore.api.cluster.CertificateStatus;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,15 +21,13 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Raises alarms and logs warnings for certificates that expire. Open connections outlive their
  * certificates, so without this the first symptom would be a member that cannot rejoin.
  */
 public final class CertificateMonitor implements AutoCloseable {
-  private static final Logger log = LoggerFactory.getLogger(CertificateMonitor.class);
+  private static final Log log = Slf4jLog.of(CertificateMonitor.class);
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(10);
   private static final Duration LOG_INTERVAL = Duration.ofDays(1);
   private static final Duration WARNING_MAX = Duration.ofDays(30);

@@ -1,11 +1,11 @@
 package io.replistore.core.internal.common.settings;
 
 import io.replistore.api.error.InvalidConfigException;
+import io.replistore.api.internal.Log;
 import io.replistore.api.internal.TypedText;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The type of a property's value, and its grammar with and without Spring. */
 public enum Format {
@@ -20,7 +20,7 @@ public enum Format {
   /** Only the starter reads the property, or the section. */
   SPRING;
 
-  private static final Logger log = LoggerFactory.getLogger(Format.class);
+  private static final Log log = Slf4jLog.of(Format.class);
 
   /**
    * These name keys in the store. Without its quotes, an upgraded instance would join another

@@ -2,6 +2,8 @@ package io.replistore.core.internal.common.settings;
 
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.internal.KeyText;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import java.io.File;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -9,15 +11,13 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reads a path that has quotes, a comment or {@code $HOME}. Releases before 0.7.0 took these for a
  * part of the name, so a member may have its data under that name.
  */
 final class PathText {
-  private static final Logger log = LoggerFactory.getLogger(PathText.class);
+  private static final Log log = Slf4jLog.of(PathText.class);
 
   private static final String FILE = "file:";
 

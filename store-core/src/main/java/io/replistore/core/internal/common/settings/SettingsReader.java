@@ -1,7 +1,9 @@
 package io.replistore.core.internal.common.settings;
 
 import io.replistore.api.error.InvalidConfigException;
+import io.replistore.api.internal.Log;
 import io.replistore.api.internal.Names;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
@@ -17,12 +19,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Reads {@link Settings} without Spring. Names match regardless of case and separators. */
 public final class SettingsReader {
-  private static final Logger log = LoggerFactory.getLogger(SettingsReader.class);
+  private static final Log log = Slf4jLog.of(SettingsReader.class);
 
   /** {@link Properties#load} leaves a byte order mark in the first key. */
   private static final Pattern OWN_NAME =

@@ -1,19 +1,19 @@
 package io.replistore.core.internal.common.settings;
 
 import io.replistore.api.error.InvalidConfigException;
+import io.replistore.api.internal.Log;
 import io.replistore.api.internal.MessageText;
 import io.replistore.api.internal.Names;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.regex.Pattern;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Judges an unknown property. Its value is never shown, because it may be a secret. */
 public final class Typos {
   public static final String HIDDEN = MessageText.MASK;
 
-  private static final Logger log = LoggerFactory.getLogger(Typos.class);
+  private static final Log log = Slf4jLog.of(Typos.class);
 
   /** Longer than any property; limits the time that comparing a name takes. */
   private static final int NAME_CHARS_MAX = 100;

@@ -1,7 +1,9 @@
 package io.replistore.core.internal.common.settings;
 
 import io.replistore.api.error.InvalidConfigException;
+import io.replistore.api.internal.Log;
 import io.replistore.api.internal.TypedText;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -11,15 +13,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Parses durations and sizes. As in Spring, a number without a unit means milliseconds or bytes.
  * That is rejected where the result is so small that the user must have meant another unit.
  */
 public final class ValueFormats {
-  private static final Logger log = LoggerFactory.getLogger(ValueFormats.class);
+  private static final Log log = Slf4jLog.of(ValueFormats.class);
 
   private static final String BACKUP_EVERY = "replistore.backup.every";
   private static final String CHECK_INTERVAL = "replistore.corruption-check-interval";

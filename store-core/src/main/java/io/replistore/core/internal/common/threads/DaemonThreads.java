@@ -1,12 +1,12 @@
 package io.replistore.core.internal.common.threads;
 
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.time.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Creates and closes pools of daemon threads that start on demand and exit when idle. A pool
@@ -16,7 +16,7 @@ public final class DaemonThreads {
   /** How long closing waits for tasks that are running. */
   public static final Duration CLOSE_WAIT = Duration.ofSeconds(10);
 
-  private static final Logger log = LoggerFactory.getLogger(DaemonThreads.class);
+  private static final Log log = Slf4jLog.of(DaemonThreads.class);
 
   /** The queue capacity of a pool. Further tasks are rejected, which the caller must handle. */
   static final int TASKS_MAX = 50_000;

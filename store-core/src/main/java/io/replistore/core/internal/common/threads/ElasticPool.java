@@ -1,6 +1,8 @@
 package io.replistore.core.internal.common.threads;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.time.Deadline;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
@@ -11,8 +13,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A pool for code that may block, such as application callbacks. A blocked thread is replaced
@@ -36,7 +36,7 @@ public final class ElasticPool extends DaemonPool {
   /** How long closing waits for calls that are running; applications rely on it. */
   public static final Duration CLOSE_WAIT = Duration.ofSeconds(15);
 
-  private static final Logger log = LoggerFactory.getLogger(ElasticPool.class);
+  private static final Log log = Slf4jLog.of(ElasticPool.class);
 
   /** The check interval while tasks are making progress. */
   private static final Duration SOON = Duration.ofMillis(10);

@@ -1,11 +1,11 @@
 package io.replistore.core.internal.common.threads;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 
 /** Calls listeners, mostly the application's, on shared threads. */
 public final class ListenerCall {
-  private static final Logger log = LoggerFactory.getLogger(ListenerCall.class);
+  private static final Log log = Slf4jLog.of(ListenerCall.class);
 
   private ListenerCall() {}
 

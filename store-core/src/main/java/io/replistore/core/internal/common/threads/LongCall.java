@@ -1,7 +1,7 @@
 package io.replistore.core.internal.common.threads;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 
 /**
  * A report of a long-running call.
@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
  */
 record LongCall(
     String entry, long seconds, String waiting, String thread, int others, int tasksWaiting) {
-  private static final Logger log = LoggerFactory.getLogger(LongCall.class);
+  private static final Log log = Slf4jLog.of(LongCall.class);
 
   void warn() {
     log.warn(

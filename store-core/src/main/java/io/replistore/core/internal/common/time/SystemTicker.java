@@ -1,5 +1,7 @@
 package io.replistore.core.internal.common.time;
 
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.util.DaemonThreadFactory;
 import io.replistore.core.internal.common.util.Nanos;
 import io.replistore.core.internal.common.util.ThreadFailures;
@@ -9,15 +11,13 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The monotonic clock of the system, with one daemon thread for scheduled tasks, which ends when
  * the ticker is closed. Changes of the wall clock have no influence on it.
  */
 public final class SystemTicker implements Ticker, AutoCloseable {
-  private static final Logger log = LoggerFactory.getLogger(SystemTicker.class);
+  private static final Log log = Slf4jLog.of(SystemTicker.class);
   // The executor compares times by their difference, which must not overflow.
   private static final long DELAY_NANOS_MAX = Long.MAX_VALUE / 2;
 

@@ -1,21 +1,21 @@
 package io.replistore.core.internal.common.tls;
 
+import io.replistore.api.internal.Log;
 import io.replistore.core.internal.common.health.InspectableContext;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Passes contexts on, and warns once about each whose certificate is not valid for its side of a
  * connection. It is not rejected, because it may work while the member is alone.
  */
 public final class UsageCheck implements Supplier<SSLContext> {
-  private static final Logger log = LoggerFactory.getLogger(UsageCheck.class);
+  private static final Log log = Slf4jLog.of(UsageCheck.class);
   private static final String ANY_USAGE = "2.5.29.37.0";
 
   private final Supplier<SSLContext> contexts;

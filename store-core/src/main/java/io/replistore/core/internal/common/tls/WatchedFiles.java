@@ -5,6 +5,8 @@ import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.internal.ApplicationFailures;
 import io.replistore.api.internal.KeyText;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -18,15 +20,13 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Provides the context from the files, and reads them again when one of them has changed. If the
  * new files cannot be used, the last context stays in use, and the reason is logged once.
  */
 public final class WatchedFiles implements Supplier<SSLContext> {
-  private static final Logger log = LoggerFactory.getLogger(WatchedFiles.class);
+  private static final Log log = Slf4jLog.of(WatchedFiles.class);
 
   private final ContextFiles files;
   private final Predicate<X509Certificate> accepted;

@@ -1,16 +1,16 @@
 package io.replistore.core.internal.common.util;
 
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The steps that close everything that was opened. They run in reverse order, each exactly once,
  * even if others throw.
  */
 public final class Closer {
-  private static final Logger log = LoggerFactory.getLogger(Closer.class);
+  private static final Log log = Slf4jLog.of(Closer.class);
 
   private final Deque<Runnable> steps = new ArrayDeque<>();
 

@@ -8,7 +8,9 @@ import io.replistore.api.backup.ScheduledBackups;
 import io.replistore.api.cluster.Role;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.api.internal.Log;
 import io.replistore.core.internal.common.duty.Duty;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.threads.Tasks;
 import io.replistore.core.internal.engine.state.ClusterState;
 import io.replistore.core.internal.store.backup.ArchiveFile;
@@ -27,15 +29,13 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Takes backups on a schedule while this member is the leader. A new leader reads the time of the
  * last backup from the target, so no state needs to be replicated.
  */
 final class BackupJob implements ScheduledBackups {
-  private static final Logger log = LoggerFactory.getLogger(BackupJob.class);
+  private static final Log log = Slf4jLog.of(BackupJob.class);
 
   /** The longest interval between checks of whether a backup is due and this member leads. */
   private static final Duration CHECK_INTERVAL_MAX = Duration.ofMinutes(1);

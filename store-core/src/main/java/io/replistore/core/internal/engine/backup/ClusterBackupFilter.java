@@ -5,6 +5,8 @@ import io.replistore.api.backup.BackupSchedule;
 import io.replistore.api.backup.BackupTarget;
 import io.replistore.api.error.InvalidBackupException;
 import io.replistore.api.error.StorageException;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.engine.state.ClusterState;
 import io.replistore.core.internal.store.backup.ArchiveFile;
 import io.replistore.core.internal.store.backup.BackupName;
@@ -19,8 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Lists, names and deletes this cluster's files in a backup target. The files of other clusters
@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * only copies. Not thread-safe.
  */
 final class ClusterBackupFilter {
-  private static final Logger log = LoggerFactory.getLogger(ClusterBackupFilter.class);
+  private static final Log log = Slf4jLog.of(ClusterBackupFilter.class);
 
   private final BackupTarget target;
   private final BackupCreator creator;

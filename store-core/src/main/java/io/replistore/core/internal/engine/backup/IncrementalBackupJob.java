@@ -5,6 +5,8 @@ import io.replistore.api.backup.BackupHeader;
 import io.replistore.api.backup.BackupSchedule;
 import io.replistore.api.backup.BackupTarget;
 import io.replistore.api.error.CompactedException;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.store.backup.ArchiveFile;
 import io.replistore.core.internal.store.backup.BackupName;
 import io.replistore.core.internal.store.backup.CheckedFiles;
@@ -15,15 +17,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Takes the incremental backups between the full backups of a {@link BackupJob}. Each file starts
  * where the previous one ends. Not thread-safe.
  */
 final class IncrementalBackupJob {
-  private static final Logger log = LoggerFactory.getLogger(IncrementalBackupJob.class);
+  private static final Log log = Slf4jLog.of(IncrementalBackupJob.class);
 
   /** After this many files a full backup is taken, because merging opens all of them at once. */
   private static final int FILES_MAX = 500;

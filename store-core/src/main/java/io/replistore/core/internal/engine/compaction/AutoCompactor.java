@@ -1,9 +1,11 @@
 package io.replistore.core.internal.engine.compaction;
 
 import io.replistore.api.error.CompactedException;
+import io.replistore.api.internal.Log;
 import io.replistore.api.maintenance.AutoCompaction;
 import io.replistore.core.internal.common.duty.Duty;
 import io.replistore.core.internal.common.duty.DutyKind;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.value.Outcome;
 import io.replistore.core.internal.engine.request.Proposal;
 import io.replistore.core.internal.engine.request.Proposer;
@@ -16,8 +18,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Compacts the history on a schedule. Every member samples its newest revision regularly, but only
@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * a revision is at least as old as the follower's sample of it.
  */
 public final class AutoCompactor implements AutoCloseable {
-  private static final Logger log = LoggerFactory.getLogger(AutoCompactor.class);
+  private static final Log log = Slf4jLog.of(AutoCompactor.class);
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
 
   /** For a process that may not live for a whole {@link #POLL_INTERVAL}. */

@@ -3,8 +3,10 @@ package io.replistore.core.internal.engine.compaction;
 import io.replistore.api.error.CompactedException;
 import io.replistore.api.error.ConditionFailedException;
 import io.replistore.api.error.NoSpaceException;
+import io.replistore.api.internal.Log;
 import io.replistore.core.internal.common.duty.Duty;
 import io.replistore.core.internal.common.duty.DutyKind;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.util.Futures;
 import io.replistore.core.internal.common.value.Outcome;
 import io.replistore.core.internal.engine.request.Proposal;
@@ -22,8 +24,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Proposes a member's writes, and compacts the oldest history before it fills the quota, the
@@ -42,7 +42,7 @@ import org.slf4j.LoggerFactory;
  * <p>All of this happens outside the state machine, with commands that every release can apply.
  */
 final class QuotaCompactor implements Proposer, AutoCloseable {
-  private static final Logger log = LoggerFactory.getLogger(QuotaCompactor.class);
+  private static final Log log = Slf4jLog.of(QuotaCompactor.class);
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
   private static final CompletableFuture<Boolean> NOT_COMPACTED =
       CompletableFuture.completedFuture(false);

@@ -1,6 +1,8 @@
 package io.replistore.core.internal.engine.compaction;
 
+import io.replistore.api.internal.Log;
 import io.replistore.api.maintenance.AutoCompaction;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.threads.Tasks;
 import io.replistore.core.internal.common.util.Closer;
 import io.replistore.core.internal.engine.request.Proposer;
@@ -10,12 +12,10 @@ import io.replistore.core.internal.engine.state.Quota;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Keeps a store within its quota: runs the compactors that a rule calls for, and the warning. */
 public final class QuotaManager implements AutoCloseable {
-  private static final Logger log = LoggerFactory.getLogger(QuotaManager.class);
+  private static final Log log = Slf4jLog.of(QuotaManager.class);
 
   private final Closer closer = new Closer();
   private final Proposer writes;

@@ -1,6 +1,8 @@
 package io.replistore.core.internal.engine.standalone;
 
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.value.Outcome;
 import io.replistore.core.internal.engine.request.Proposal;
 import io.replistore.core.internal.engine.request.Proposer;
@@ -16,15 +18,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Applies the commands of a store without replication one after the other, in the order of the
  * calls.
  */
 final class LocalLog implements Proposer {
-  private static final Logger log = LoggerFactory.getLogger(LocalLog.class);
+  private static final Log log = Slf4jLog.of(LocalLog.class);
 
   /** There are no elections, so there is one term. */
   static final long TERM = 1;

@@ -1,6 +1,8 @@
 package io.replistore.core.internal.engine.state;
 
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.threads.Tasks;
 import io.replistore.core.internal.store.mvcc.MvccStore;
 import io.replistore.core.time.Ticker;
@@ -8,8 +10,6 @@ import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Flushes the state soon after the member table has changed. A member that starts needs the table
@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * directory. With few writes, no other flush may occur for months.
  */
 final class MemberTableFlush {
-  private static final Logger log = LoggerFactory.getLogger(MemberTableFlush.class);
+  private static final Log log = Slf4jLog.of(MemberTableFlush.class);
 
   /** Lets the steps of a change, and changes in quick succession, share one flush. */
   private static final Duration DELAY = Duration.ofSeconds(1);

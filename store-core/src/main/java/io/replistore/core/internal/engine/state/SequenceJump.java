@@ -1,17 +1,17 @@
 package io.replistore.core.internal.engine.state;
 
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.recipes.number.StoreSequence;
 import io.replistore.core.internal.store.backup.KeyRewrite;
 import io.replistore.core.internal.store.storage.OrderedStorage;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Advances the sequences in restored or recovered data past the numbers that the old cluster may
  * have issued since. The result depends only on the arguments, so restored members agree.
  */
 public final class SequenceJump {
-  private static final Logger log = LoggerFactory.getLogger(SequenceJump.class);
+  private static final Log log = Slf4jLog.of(SequenceJump.class);
 
   private SequenceJump() {}
 

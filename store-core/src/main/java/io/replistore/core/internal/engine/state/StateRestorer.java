@@ -2,6 +2,8 @@ package io.replistore.core.internal.engine.state;
 
 import io.replistore.api.StoreLimits;
 import io.replistore.api.backup.RestoreOptions;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.recipes.session.RecipeKind;
 import io.replistore.core.internal.store.backup.BackupLoader;
 import io.replistore.core.internal.store.backup.Restored;
@@ -9,8 +11,6 @@ import io.replistore.core.internal.store.backup.RevisionJump;
 import io.replistore.core.internal.store.backup.format.BackedUpLease;
 import io.replistore.core.internal.store.backup.format.BackupSource;
 import io.replistore.core.internal.store.storage.OrderedStorage;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Restores a backup into an empty storage as the initial state of a new cluster.
@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * @param limits the limits of the new store
  */
 public record StateRestorer(RestoreOptions options, StoreLimits limits) {
-  private static final Logger log = LoggerFactory.getLogger(StateRestorer.class);
+  private static final Log log = Slf4jLog.of(StateRestorer.class);
 
   /**
    * Loads {@code backup} as the state after log entry {@code index} of {@code term}. The same

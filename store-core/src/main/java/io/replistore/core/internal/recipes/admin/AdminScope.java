@@ -14,8 +14,10 @@ import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.internal.AdminOutcome;
+import io.replistore.api.internal.Log;
 import io.replistore.api.internal.MessageText;
 import io.replistore.api.kv.RangeOptions;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.recipes.runtime.RecipeStore;
 import io.replistore.core.internal.recipes.session.RecipeKeys;
 import io.replistore.core.internal.recipes.session.RecipeKind;
@@ -31,12 +33,10 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** What the admin of each recipe needs: the caller's access, local reads, pages and the log. */
 public record AdminScope(SessionSource sessions, AdminOptions options) {
-  private static final Logger log = LoggerFactory.getLogger(Admin.class);
+  private static final Log log = Slf4jLog.of(Admin.class);
 
   public RecipeStore store() {
     return sessions.store();

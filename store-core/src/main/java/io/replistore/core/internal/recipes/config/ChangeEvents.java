@@ -3,17 +3,18 @@ package io.replistore.core.internal.recipes.config;
 import io.replistore.api.Bytes;
 import io.replistore.api.Revision;
 import io.replistore.api.cluster.TimingListener.RecipeEvent;
+import io.replistore.api.internal.Log;
 import io.replistore.api.internal.MessageText;
 import io.replistore.api.view.ViewUpdate;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.recipes.runtime.RecipeEvents;
+import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Set;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Logs and counts the changes that a view accepts. Values may be secrets, so they are omitted. */
 record ChangeEvents(Bytes prefix, RecipeEvents events) {
-  private static final Logger log = LoggerFactory.getLogger(ChangeEvents.class);
+  private static final Log log = Slf4jLog.of(ChangeEvents.class);
   private static final int NAMES_MAX = 10;
 
   void onChanged(ViewUpdate update, ConfigState<?> state) {
@@ -32,7 +33,7 @@ record ChangeEvents(Bytes prefix, RecipeEvents events) {
   }
 
   private void log(ViewUpdate update, List<String> names, ConfigState<?> state) {
-    if (log.isInfoEnabled()) {
+    if (log.isEnabled(Level.INFO)) {
       Set<String> unread = state.unread();
       log.info(
           "configuration changed prefix={} revision={} names={} unread={}",

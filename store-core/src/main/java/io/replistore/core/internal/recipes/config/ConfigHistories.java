@@ -7,6 +7,8 @@ import io.replistore.api.cluster.Cluster;
 import io.replistore.api.config.ConfigOptions;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.threads.CoalescingTask;
 import io.replistore.core.internal.common.time.LogThrottle;
 import io.replistore.core.internal.recipes.admin.AdminScope;
@@ -24,12 +26,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** What the history recorders of an instance share: their order, the sweeps and the warnings. */
 final class ConfigHistories {
-  private static final Logger log = LoggerFactory.getLogger(ConfigHistories.class);
+  private static final Log log = Slf4jLog.of(ConfigHistories.class);
 
   private static final Duration INTERVAL = Duration.ofHours(1);
   private static final int NAMESPACES_MAX = 10_000;

@@ -8,8 +8,10 @@ import io.replistore.api.config.ConfigVersion;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.Log;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnRequest;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.util.Futures;
 import io.replistore.core.internal.recipes.runtime.RecipeStore;
 import java.util.Optional;
@@ -17,15 +19,13 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the last version with which an application has started in the history, for the Spring Boot
  * starter. An instance belongs to one start.
  */
 public final class StartedVersions<T> {
-  private static final Logger log = LoggerFactory.getLogger(StartedVersions.class);
+  private static final Log log = Slf4jLog.of(StartedVersions.class);
 
   private final StoreConfig<T> view;
   private final RecipeStore store;

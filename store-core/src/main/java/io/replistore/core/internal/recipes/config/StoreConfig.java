@@ -20,11 +20,13 @@ import io.replistore.api.error.LimitExceededException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.internal.InvalidChange;
+import io.replistore.api.internal.Log;
 import io.replistore.api.kv.RangeResult;
 import io.replistore.api.view.LiveView;
 import io.replistore.api.view.ViewListener;
 import io.replistore.api.view.ViewSnapshot;
 import io.replistore.api.view.ViewUpdate;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.threads.Tasks;
 import io.replistore.core.internal.recipes.runtime.RecipeContext;
 import io.replistore.core.internal.recipes.runtime.RecipeStore;
@@ -38,15 +40,13 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A configuration on top of a live view. Several threads may find new content, and each passes it
  * to the reader; the newest content wins.
  */
 public final class StoreConfig<T> implements ConfigView<T> {
-  private static final Logger log = LoggerFactory.getLogger(StoreConfig.class);
+  private static final Log log = Slf4jLog.of(StoreConfig.class);
 
   private static final long ENTRIES_MAX = 10_000;
   private static final long BYTES_MAX = 16L << 20;

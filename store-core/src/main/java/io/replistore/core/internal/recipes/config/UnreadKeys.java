@@ -2,7 +2,9 @@ package io.replistore.core.internal.recipes.config;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.Bytes;
+import io.replistore.api.internal.Log;
 import io.replistore.api.internal.MessageText;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.threads.Tasks;
 import io.replistore.core.internal.recipes.runtime.RecipeContext;
 import io.replistore.core.time.Ticker;
@@ -15,12 +17,10 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The keys that a view ignores. Warns once of those that all other views ignore too. */
 final class UnreadKeys {
-  private static final Logger log = LoggerFactory.getLogger(UnreadKeys.class);
+  private static final Log log = Slf4jLog.of(UnreadKeys.class);
 
   /** Lets a starting application open its other views, and bounds the log volume. */
   private static final Duration DELAY = Duration.ofSeconds(30);

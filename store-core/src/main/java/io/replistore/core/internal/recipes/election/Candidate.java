@@ -11,6 +11,8 @@ import io.replistore.api.coordination.LossReason;
 import io.replistore.api.error.HoldLostException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.threads.ListenerCall;
 import io.replistore.core.internal.common.threads.NeverBlocks;
 import io.replistore.core.internal.common.threads.Tasks;
@@ -35,8 +37,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A candidate in an election. It takes a place in the queue, and a new one whenever it loses the
@@ -45,7 +45,7 @@ import org.slf4j.LoggerFactory;
  * <p>Only the {@link #loop} changes its state.
  */
 final class Candidate implements Candidacy, RecipeLoop.Recipe {
-  private static final Logger log = LoggerFactory.getLogger(Candidate.class);
+  private static final Log log = Slf4jLog.of(Candidate.class);
 
   private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
 

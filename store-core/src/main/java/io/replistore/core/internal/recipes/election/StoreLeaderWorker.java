@@ -9,7 +9,9 @@ import io.replistore.api.coordination.LeaderWorker;
 import io.replistore.api.coordination.Leadership;
 import io.replistore.api.coordination.LossReason;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.Log;
 import io.replistore.api.internal.MessageText;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.threads.DaemonPool;
 import io.replistore.core.internal.common.threads.Tasks;
 import io.replistore.core.internal.common.time.Backoff;
@@ -18,7 +20,6 @@ import io.replistore.core.internal.common.util.DaemonThreadFactory;
 import io.replistore.core.internal.recipes.runtime.BlockedRecipes;
 import io.replistore.core.internal.recipes.runtime.FailureStreak;
 import io.replistore.core.internal.recipes.runtime.InterruptibleCall;
-import io.replistore.core.internal.recipes.runtime.LoggedFailure;
 import io.replistore.core.internal.recipes.runtime.RecipeContext;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
@@ -26,8 +27,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A worker of an election. Each {@link Term} is a candidacy of its own, which ends when its handler
@@ -37,7 +36,7 @@ import org.slf4j.LoggerFactory;
 final class StoreLeaderWorker implements LeaderWorker {
   static final ElectionOptions DEFAULT = new ElectionOptions(Duration.ofSeconds(30));
 
-  private static final Logger log = LoggerFactory.getLogger(StoreLeaderWorker.class);
+  private static final Log log = Slf4jLog.of(StoreLeaderWorker.class);
 
   /** How long an interrupted handler has to return, before health shows it. */
   private static final Duration INTERRUPT_TIMEOUT = Duration.ofSeconds(10);
@@ -263,7 +262,7 @@ final class StoreLeaderWorker implements LeaderWorker {
           log.warn(
               "a leader's handler has failed; passing the leadership on election={}",
               MessageText.quoted(election.name()),
-              LoggedFailure.of(failure));
+              failure);
         }
         withdraw();
       } finally {

@@ -1,6 +1,8 @@
 package io.replistore.core.internal.recipes.ephemeral;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.threads.CoalescingTask;
 import io.replistore.core.internal.common.util.Futures;
 import java.util.ArrayDeque;
@@ -9,8 +11,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Limits how many ephemeral keys of a store are being written at a time; the others wait in FIFO
@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * of their requests would time out in a queue, be executed anyway, and be sent again.
  */
 public final class AttemptQueue {
-  private static final Logger log = LoggerFactory.getLogger(AttemptQueue.class);
+  private static final Log log = Slf4jLog.of(AttemptQueue.class);
 
   public static final int RUNNING_MAX = 256;
 

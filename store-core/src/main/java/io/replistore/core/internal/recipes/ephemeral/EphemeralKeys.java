@@ -14,21 +14,21 @@ import io.replistore.api.error.LeaseNotFoundException;
 import io.replistore.api.error.LimitExceededException;
 import io.replistore.api.error.SessionLostException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.Log;
 import io.replistore.api.internal.MessageText;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnResult;
 import io.replistore.api.registry.RegistrationOptions;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.recipes.runtime.RecipeStore;
 import io.replistore.core.internal.recipes.runtime.RequestFailures;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Creates the ephemeral keys of a store or namespace, each with a session of its own. */
 public record EphemeralKeys(RecipeStore store, EphemeralContext context) {
-  private static final Logger log = LoggerFactory.getLogger(EphemeralKeys.class);
+  private static final Log log = Slf4jLog.of(EphemeralKeys.class);
 
   /** What a compare and a put count against {@code requestBytesMax}, besides keys and values. */
   private static final int OVERHEAD_BYTES = 32;

@@ -3,14 +3,14 @@ package io.replistore.core.internal.recipes.ephemeral;
 import io.replistore.api.Bytes;
 import io.replistore.api.cluster.TimingListener.RecipeEvent;
 import io.replistore.api.coordination.LossReason;
+import io.replistore.api.internal.Log;
 import io.replistore.api.internal.MessageText;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.recipes.runtime.RecipeEvents;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Reports each loss of an ephemeral key once, however many signs of it arrive. Not thread-safe. */
 final class RegistrationEvents {
-  private static final Logger log = LoggerFactory.getLogger(RegistrationEvents.class);
+  private static final Log log = Slf4jLog.of(RegistrationEvents.class);
 
   private final RecipeEvents events;
   private final Bytes key;

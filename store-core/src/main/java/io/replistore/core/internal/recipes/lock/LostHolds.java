@@ -2,16 +2,16 @@ package io.replistore.core.internal.recipes.lock;
 
 import io.replistore.api.cluster.TimingListener.RecipeEvent;
 import io.replistore.api.coordination.LossReason;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.recipes.runtime.RecipeEvents;
 import io.replistore.core.internal.recipes.session.BoundSession;
 import io.replistore.core.internal.recipes.session.RecipeKind;
 import io.replistore.core.internal.recipes.session.RecipeName;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Reports the loss of a lock, of permits or of a leadership. */
 final class LostHolds {
-  private static final Logger log = LoggerFactory.getLogger(LostHolds.class);
+  private static final Log log = Slf4jLog.of(LostHolds.class);
 
   private LostHolds() {}
 

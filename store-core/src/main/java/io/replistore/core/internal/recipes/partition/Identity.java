@@ -1,10 +1,10 @@
 package io.replistore.core.internal.recipes.partition;
 
+import io.replistore.api.internal.Log;
 import io.replistore.api.internal.MessageText;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The identity of a participant across restarts. Its first join deletes the member keys that have
@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
  * participant's loop.
  */
 final class Identity {
-  private static final Logger log = LoggerFactory.getLogger(Identity.class);
+  private static final Log log = Slf4jLog.of(Identity.class);
 
   private final String group;
   private final @Nullable String name;

@@ -8,10 +8,12 @@ import io.replistore.api.coordination.HeldPartition;
 import io.replistore.api.coordination.LossListener;
 import io.replistore.api.coordination.LossReason;
 import io.replistore.api.coordination.PartitionListener;
+import io.replistore.api.internal.Log;
 import io.replistore.api.internal.MessageText;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnRequest;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.time.Deadline;
 import io.replistore.core.internal.recipes.runtime.RecipeEvents;
 import io.replistore.core.internal.recipes.session.BoundSession;
@@ -24,8 +26,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One partition, from its claim until its key is gone. Thread-safe.
@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
  * </pre>
  */
 final class Ownership implements HeldPartition {
-  private static final Logger log = LoggerFactory.getLogger(Ownership.class);
+  private static final Log log = Slf4jLog.of(Ownership.class);
 
   /** An {@code onAssigned} that lasts longer does the work itself; a connect gives up earlier. */
   private static final Duration START_MAX = Duration.ofMinutes(5);

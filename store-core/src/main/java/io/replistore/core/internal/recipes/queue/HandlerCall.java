@@ -4,13 +4,14 @@ import io.replistore.api.coordination.LossListener;
 import io.replistore.api.coordination.LossReason;
 import io.replistore.api.coordination.QueueHandler;
 import io.replistore.api.coordination.WorkerOptions;
+import io.replistore.api.internal.Log;
 import io.replistore.api.internal.MessageText;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.threads.NeverBlocks;
 import io.replistore.core.internal.common.time.Backoff;
 import io.replistore.core.internal.common.time.Deadline;
 import io.replistore.core.internal.recipes.queue.WorkerPace.Failure;
 import io.replistore.core.internal.recipes.runtime.InterruptibleCall;
-import io.replistore.core.internal.recipes.runtime.LoggedFailure;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
 import java.util.Collections;
@@ -21,8 +22,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** One call of a worker's handler, and what follows from it for the claim. */
 final class HandlerCall implements LossListener, NeverBlocks {
@@ -32,7 +31,7 @@ final class HandlerCall implements LossListener, NeverBlocks {
   /** A manual clock can pass the timeout in no time, so a handler also gets this much real time. */
   private static final Duration REAL_TIME_MIN = Duration.ofSeconds(2);
 
-  private static final Logger log = LoggerFactory.getLogger(HandlerCall.class);
+  private static final Log log = Slf4jLog.of(HandlerCall.class);
 
   /** A chain of causes can have a cycle. */
   private static final int CAUSES_MAX = 20;
@@ -130,7 +129,7 @@ final class HandlerCall implements LossListener, NeverBlocks {
         claim.added().value(),
         isClosing ? "was interrupted" : "failed",
         reason,
-        cause == null ? null : LoggedFailure.of(cause));
+        cause);
   }
 
   private void release(String error, Throwable cause, boolean waits) {
@@ -159,7 +158,7 @@ final class HandlerCall implements LossListener, NeverBlocks {
       log.warn(
           "queue '{}': the worker's option outage threw, so the failure counts as an outage",
           storage.printableName(),
-          LoggedFailure.of(e));
+          e);
       return Failure.OUTAGE; // which can delay items, but loses none
     }
   }

@@ -12,12 +12,14 @@ import io.replistore.api.coordination.LossReason;
 import io.replistore.api.error.HoldLostException;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.Log;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.GetOptions;
 import io.replistore.api.kv.GetResult;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.kv.TxnResult;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.recipes.queue.ClaimState.Change;
 import io.replistore.core.internal.recipes.queue.ClaimState.Phase;
 import io.replistore.core.internal.recipes.queue.ClaimState.Removal;
@@ -36,12 +38,10 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** An item that a consumer has claimed. */
 final class StoreClaim implements Claim, SessionLease.Dependent {
-  private static final Logger log = LoggerFactory.getLogger(StoreClaim.class);
+  private static final Log log = Slf4jLog.of(StoreClaim.class);
 
   private static final String NOT_RELEASED =
       "the last claim ended without a release; the consumer may have crashed or lost its session";

@@ -5,7 +5,9 @@ import io.replistore.api.coordination.QueueWorker;
 import io.replistore.api.coordination.WorkerOptions;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.Log;
 import io.replistore.api.internal.MessageText;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.threads.DaemonPool;
 import io.replistore.core.internal.common.threads.Tasks;
 import io.replistore.core.internal.common.time.Backoff;
@@ -29,15 +31,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A worker: one {@link Slot} for each concurrent item. Its threads are its own, because handlers
  * may block for longer, and in greater numbers, than the store's listener pools allow.
  */
 final class StoreWorker implements QueueWorker {
-  private static final Logger log = LoggerFactory.getLogger(StoreWorker.class);
+  private static final Log log = Slf4jLog.of(StoreWorker.class);
 
   private static final Duration FOREVER = ChronoUnit.FOREVER.getDuration();
 

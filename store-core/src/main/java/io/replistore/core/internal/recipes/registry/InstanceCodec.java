@@ -5,23 +5,23 @@ import io.replistore.api.KeyValue;
 import io.replistore.api.codec.Codec;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.Log;
 import io.replistore.api.internal.MessageText;
 import io.replistore.api.registry.ServiceInstance;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Encodes the value of an instance: a version, its address, and its metadata in the order of the
  * names. The format is documented in {@link io.replistore.api.registry.ServiceRegistry}.
  */
 record InstanceCodec(InstanceKeys keys) {
-  private static final Logger log = LoggerFactory.getLogger(InstanceCodec.class);
+  private static final Log log = Slf4jLog.of(InstanceCodec.class);
   private static final byte VERSION = 1;
 
   static Bytes encode(ServiceInstance instance) {

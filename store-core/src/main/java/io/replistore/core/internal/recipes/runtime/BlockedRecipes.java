@@ -6,7 +6,9 @@ import io.replistore.api.error.OverloadedException;
 import io.replistore.api.error.PartitionCountMismatchException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.api.internal.Log;
 import io.replistore.api.internal.MessageText;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.time.LogThrottle;
 import java.util.List;
 import java.util.Objects;
@@ -17,12 +19,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The long-lived recipes of one store that cannot work, for its health. Thread-safe. */
 public final class BlockedRecipes {
-  private static final Logger log = LoggerFactory.getLogger(BlockedRecipes.class);
+  private static final Log log = Slf4jLog.of(BlockedRecipes.class);
 
   /** With the default backoff, this many attempts take 2 to 3 seconds. A burst is over by then. */
   private static final int OVERLOADS_MIN = 6;

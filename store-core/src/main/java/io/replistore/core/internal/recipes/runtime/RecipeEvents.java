@@ -3,6 +3,8 @@ package io.replistore.core.internal.recipes.runtime;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.cluster.TimingListener.RecipeEvent;
 import io.replistore.api.coordination.LossReason;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.time.RequestTimings;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
@@ -10,8 +12,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Counts and logs the events of a store's recipes. One session can lose thousands of holds, so each
@@ -22,7 +22,7 @@ public final class RecipeEvents {
   static final Duration WINDOW = Duration.ofMinutes(1);
 
   private static final Duration SUMMARY_DELAY = Duration.ofSeconds(10);
-  private static final Logger log = LoggerFactory.getLogger(RecipeEvents.class);
+  private static final Log log = Slf4jLog.of(RecipeEvents.class);
 
   private final RequestTimings timings;
   private final Ticker ticker;

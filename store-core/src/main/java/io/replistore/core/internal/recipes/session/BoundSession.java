@@ -9,10 +9,12 @@ import io.replistore.api.error.SessionLostException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.internal.LeaseTimeouts;
+import io.replistore.api.internal.Log;
 import io.replistore.api.kv.TxnOptions;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.kv.TxnResult;
 import io.replistore.api.lease.LeaseId;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.time.Deadline;
 import io.replistore.core.internal.common.util.Futures;
 import io.replistore.core.internal.recipes.runtime.RecipeStore;
@@ -27,12 +29,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** A session for the store or one of its namespaces, as the recipes use it. */
 public final class BoundSession implements SessionSource {
-  private static final Logger log = LoggerFactory.getLogger(BoundSession.class);
+  private static final Log log = Slf4jLog.of(BoundSession.class);
 
   private final SessionLease lease;
   private final RecipeStore store;

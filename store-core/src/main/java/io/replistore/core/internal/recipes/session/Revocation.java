@@ -4,22 +4,22 @@ import io.replistore.api.AsyncStore;
 import io.replistore.api.Bytes;
 import io.replistore.api.error.LeaseNotFoundException;
 import io.replistore.api.error.NotPermittedException;
+import io.replistore.api.internal.Log;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.lease.LeaseId;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.util.Futures;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Releases the keys of a session that has ended. A namespace may not revoke a lease that has a key
  * outside of it, so it then deletes its own keys and leaves the rest to expire.
  */
 record Revocation(AsyncStore store, LeaseId lease) {
-  private static final Logger log = LoggerFactory.getLogger(Revocation.class);
+  private static final Log log = Slf4jLog.of(Revocation.class);
 
   /** Deletions in flight. Each is a request of its own, because a transaction has a size limit. */
   private static final int DELETIONS_MAX = 128;

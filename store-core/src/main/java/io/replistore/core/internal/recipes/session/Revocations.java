@@ -3,6 +3,8 @@ package io.replistore.core.internal.recipes.session;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.threads.CoalescingTask;
 import io.replistore.core.internal.common.time.Backoff;
 import io.replistore.core.internal.common.util.Futures;
@@ -18,8 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Revokes the leases of sessions that have ended, and retries until the store responds. Expiry is
@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * admits two requests, so that a recovering cluster is not flooded. Thread-safe.
  */
 final class Revocations {
-  private static final Logger log = LoggerFactory.getLogger(Revocations.class);
+  private static final Log log = Slf4jLog.of(Revocations.class);
 
   /** How many requests may be in flight. */
   static final int IN_FLIGHT_MAX = 256;

@@ -9,9 +9,11 @@ import io.replistore.api.coordination.LossReason;
 import io.replistore.api.error.LeaseNotFoundException;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.OverloadedException;
+import io.replistore.api.internal.Log;
 import io.replistore.api.internal.MessageText;
 import io.replistore.api.lease.Lease;
 import io.replistore.api.lease.LeaseId;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.threads.Tasks;
 import io.replistore.core.internal.common.time.Backoff;
 import io.replistore.core.internal.common.util.Futures;
@@ -34,8 +36,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A lease that renews itself, until it is ended or lost.
@@ -55,7 +55,7 @@ import org.slf4j.LoggerFactory;
  * <p>No lock is held while anything else is called.
  */
 public final class SessionLease {
-  private static final Logger log = LoggerFactory.getLogger(SessionLease.class);
+  private static final Log log = Slf4jLog.of(SessionLease.class);
 
   private static final int RENEWALS_PER_TTL = 3;
 

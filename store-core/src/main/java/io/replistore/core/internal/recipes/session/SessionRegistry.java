@@ -8,8 +8,10 @@ import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.api.internal.Log;
 import io.replistore.api.lease.Lease;
 import io.replistore.api.lease.LeaseId;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.time.Pauses;
 import io.replistore.core.internal.recipes.runtime.BlockedRecipes;
 import io.replistore.core.internal.recipes.runtime.RecipeContext;
@@ -28,12 +30,10 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The sessions of one store: those opened explicitly, and the default one that recipes share. */
 public final class SessionRegistry implements AutoCloseable {
-  private static final Logger log = LoggerFactory.getLogger(SessionRegistry.class);
+  private static final Log log = Slf4jLog.of(SessionRegistry.class);
 
   private final RecipeStore store;
   private final RecipeContext context;

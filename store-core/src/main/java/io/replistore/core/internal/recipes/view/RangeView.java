@@ -8,11 +8,13 @@ import io.replistore.api.error.CompactedException;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.Log;
 import io.replistore.api.internal.MessageText;
 import io.replistore.api.view.LiveView;
 import io.replistore.api.view.ViewListener;
 import io.replistore.api.view.ViewOptions;
 import io.replistore.api.view.ViewSnapshot;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.util.Futures;
 import io.replistore.core.internal.recipes.runtime.BlockedRecipes;
 import io.replistore.core.internal.recipes.runtime.ListWatch;
@@ -25,8 +27,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A live view: lists its range, watches it, and lists it again if it missed events.
@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * lock is held while other objects are called.
  */
 public final class RangeView implements LiveView {
-  private static final Logger log = LoggerFactory.getLogger(RangeView.class);
+  private static final Log log = Slf4jLog.of(RangeView.class);
 
   private final ViewContext context;
   private final KeyRange range;

@@ -1,16 +1,16 @@
 package io.replistore.core.internal.store.lease;
 
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.util.Futures;
 import io.replistore.core.internal.store.command.Command;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** A proposal of the lessor. While in flight it is in the timer wheel, which times it out. */
 abstract class LeaseProposal extends TimerWheel.Node {
-  private static final Logger log = LoggerFactory.getLogger(LeaseProposal.class);
+  private static final Log log = Slf4jLog.of(LeaseProposal.class);
 
   /** Whether its outcome is known, or no longer waited for. */
   boolean settled;

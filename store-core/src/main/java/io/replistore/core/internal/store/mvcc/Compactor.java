@@ -4,6 +4,8 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.Bytes;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.store.codec.HistoryCodec;
 import io.replistore.core.internal.store.codec.RecordCodec;
 import io.replistore.core.internal.store.codec.RevisionCodec;
@@ -20,8 +22,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Physically removes the versions that a compaction made unreadable, in the background and in
@@ -43,7 +43,7 @@ import org.slf4j.LoggerFactory;
  * second run finds everything that the first run left.
  */
 public final class Compactor {
-  private static final Logger log = LoggerFactory.getLogger(Compactor.class);
+  private static final Log log = Slf4jLog.of(Compactor.class);
   private static final int BATCH_RECORDS_MAX = 1000;
 
   /** An approximate byte limit per batch, because keys may be long. */

@@ -1,5 +1,7 @@
 package io.replistore.core.internal.store.watch;
 
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.threads.StackInspector;
 import io.replistore.core.internal.common.threads.WatchThreads;
 import io.replistore.core.internal.common.time.Backoff;
@@ -14,8 +16,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The queues for the turns of all watchers: one for each executor. */
 final class DispatchQueues {
@@ -123,7 +123,7 @@ final class DispatchQueues {
     /** The retry delay after the dispatcher rejected a task or the history was unreadable. */
     private static final Duration RETRY_DELAY = Duration.ofMillis(100);
 
-    private static final Logger log = LoggerFactory.getLogger(DispatchQueue.class);
+    private static final Log log = Slf4jLog.of(DispatchQueue.class);
 
     private final Executor dispatcher;
     private final Ticker ticker;

@@ -1,19 +1,19 @@
 package io.replistore.core.internal.store.watch;
 
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 import java.util.function.IntSupplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Makes the closing thread wait for the last calls of all listeners. */
 final class ShutdownDrain {
   /** How long closing waits for listeners that are running. */
   static final Duration WAIT_MAX = Duration.ofSeconds(5);
 
-  private static final Logger log = LoggerFactory.getLogger(ShutdownDrain.class);
+  private static final Log log = Slf4jLog.of(ShutdownDrain.class);
 
   /** How often the closing thread checks whether the dispatcher has dropped a task. */
   private static final long RECHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);

@@ -5,18 +5,18 @@ import io.replistore.api.StoredList;
 import io.replistore.api.error.CompactedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.api.internal.Log;
 import io.replistore.api.watch.WatchListener;
 import io.replistore.api.watch.WatchOptions;
 import io.replistore.api.watch.WatchSignal;
 import io.replistore.api.watch.WatchSignal.Closed;
 import io.replistore.api.watch.WatchSignal.Compacted;
 import io.replistore.api.watch.WatchSignal.Events;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.threads.CallTracker;
 import io.replistore.core.internal.store.watch.DispatchQueues.DispatchQueue;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One turn of a watcher: calls the listener, or reads the history if the watcher is behind. Only
@@ -36,7 +36,7 @@ final class WatcherTask implements CallTracker.Caller {
   /** The longest interval, so that a deadline cannot overflow. */
   private static final Duration INTERVAL_MAX = Duration.ofDays(365);
 
-  private static final Logger log = LoggerFactory.getLogger(WatcherTask.class);
+  private static final Log log = Slf4jLog.of(WatcherTask.class);
 
   private final WatchHub hub;
   private final HubWatcher watcher;

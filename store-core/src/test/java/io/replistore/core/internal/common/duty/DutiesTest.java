@@ -4,22 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.cluster.Alarm;
 import io.replistore.api.error.StoreClosedException;
+import io.replistore.core.LogLines;
 import io.replistore.core.time.ManualTicker;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.List;
-import java.util.Queue;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.Logger;
-import org.slf4j.event.EventRecordingLogger;
-import org.slf4j.event.SubstituteLoggingEvent;
-import org.slf4j.helpers.MessageFormatter;
-import org.slf4j.helpers.SubstituteLogger;
 
 /** The rule for duties, with one whose limit is 30 minutes. */
 class DutiesTest {
@@ -27,9 +21,7 @@ class DutiesTest {
   private static final IOException FAILURE = new IOException("no space left");
 
   private final ManualTicker clock = new ManualTicker();
-  private final Queue<SubstituteLoggingEvent> events = new ArrayDeque<>();
-  private final Logger log =
-      new EventRecordingLogger(new SubstituteLogger("test", events, false), events);
+  private final LogLines log = new LogLines();
   private final Disk disk = new Disk();
   private Duties duties;
   private Duty duty;
@@ -70,13 +62,7 @@ class DutiesTest {
   }
 
   private List<String> lines(String start) {
-    return events.stream()
-        .map(e ->
-            e.getLevel()
-                + " "
-                + MessageFormatter.basicArrayFormat(e.getMessage(), e.getArgumentArray()))
-        .filter(line -> line.startsWith(start))
-        .toList();
+    return log.all().stream().filter(line -> line.startsWith(start)).toList();
   }
 
   @Test
@@ -105,7 +91,7 @@ class DutiesTest {
   @Test
   void closingStore_isNoFailure() {
     duty.onFailure(new CompletionException(new StoreClosedException()));
-    assertThat(events).isEmpty();
+    assertThat(log.all()).isEmpty();
   }
 
   @ParameterizedTest
@@ -181,7 +167,7 @@ class DutiesTest {
       duty.onSuccess();
     }
     assertThat(disk.writes).isZero();
-    assertThat(events).isEmpty();
+    assertThat(log.all()).isEmpty();
   }
 
   @Test

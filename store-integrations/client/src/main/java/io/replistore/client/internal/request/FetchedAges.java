@@ -2,7 +2,9 @@ package io.replistore.client.internal.request;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.Log;
 import io.replistore.client.internal.route.Position;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.time.Deadline;
 import io.replistore.core.internal.common.time.RevisionAges;
 import io.replistore.core.time.Ticker;
@@ -12,12 +14,10 @@ import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** A copy of all of a gateway's ages, so that dating hundreds of revisions takes a few requests. */
 final class FetchedAges {
-  private static final Logger log = LoggerFactory.getLogger(FetchedAges.class);
+  private static final Log log = Slf4jLog.of(FetchedAges.class);
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
   private static final Duration VALID = Duration.ofSeconds(1);
   private static final Duration VALID_AFTER_FAILURE = Duration.ofSeconds(10);

@@ -4,6 +4,8 @@ import io.replistore.api.Header;
 import io.replistore.api.Revision;
 import io.replistore.api.Term;
 import io.replistore.api.cluster.MemberId;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.time.RevisionAges;
 import io.replistore.gateway.shaded.etcd.HeaderPb.ResponseHeader;
 import java.util.List;
@@ -11,14 +13,12 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * How far this client has seen the cluster's history. Written on the loop, and read by any thread.
  */
 public final class Position {
-  private static final Logger log = LoggerFactory.getLogger(Position.class);
+  private static final Log log = Slf4jLog.of(Position.class);
 
   private final RevisionAges ages;
   private final List<Runnable> resetListeners = new CopyOnWriteArrayList<>();

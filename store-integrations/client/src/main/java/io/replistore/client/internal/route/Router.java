@@ -1,10 +1,12 @@
 package io.replistore.client.internal.route;
 
 import io.replistore.api.error.NoLeaderException;
+import io.replistore.api.internal.Log;
 import io.replistore.client.internal.transport.Address;
 import io.replistore.client.internal.transport.Connection;
 import io.replistore.client.internal.transport.Target;
 import io.replistore.client.internal.transport.Transport;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.time.Backoff;
 import io.replistore.gateway.shaded.etcd.HeaderPb.ResponseHeader;
 import java.time.Duration;
@@ -19,15 +21,13 @@ import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Chooses the one endpoint that gets all traffic. It stays until it fails, or until it is suspect
  * and another one responds. Only used on the loop.
  */
 public final class Router implements Endpoint.Observer {
-  private static final Logger log = LoggerFactory.getLogger(Router.class);
+  private static final Log log = Slf4jLog.of(Router.class);
   private static final Duration PROBE_INTERVAL = Duration.ofSeconds(1);
   private static final Duration STANDBY_PROBE_INTERVAL = Duration.ofSeconds(10);
   private static final Duration RESOLVE_INTERVAL = Duration.ofSeconds(30);

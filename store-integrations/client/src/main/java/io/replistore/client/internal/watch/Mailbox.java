@@ -1,19 +1,19 @@
 package io.replistore.client.internal.watch;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.replistore.api.internal.Log;
 import io.replistore.api.watch.WatchListener;
 import io.replistore.api.watch.WatchSignal;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.threads.CoalescingTask;
 import java.util.ArrayDeque;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The signals that wait for one listener, which is called on one thread at a time. Thread-safe. */
 final class Mailbox {
-  private static final Logger log = LoggerFactory.getLogger(Mailbox.class);
+  private static final Log log = Slf4jLog.of(Mailbox.class);
 
   /** How many signals are delivered before other watchers get the thread. */
   private static final int SIGNALS_PER_TURN = 64;

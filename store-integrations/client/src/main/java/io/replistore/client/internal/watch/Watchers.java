@@ -8,6 +8,7 @@ import io.replistore.api.error.OverloadedException;
 import io.replistore.api.error.ResponseTooLargeException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.api.internal.Log;
 import io.replistore.api.watch.WatchListener;
 import io.replistore.api.watch.WatchOptions;
 import io.replistore.api.watch.WatchSignal;
@@ -18,6 +19,7 @@ import io.replistore.client.internal.route.Router;
 import io.replistore.client.internal.transport.Connection;
 import io.replistore.client.internal.transport.Loop;
 import io.replistore.client.internal.transport.Rejection;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.memory.MemoryBudget;
 import io.replistore.core.internal.common.threads.Tasks;
 import io.replistore.core.internal.common.time.Backoff;
@@ -31,8 +33,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * All watchers of a client. Each is created from its next revision on every new stream, so an
@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
  * thread.
  */
 public final class Watchers implements WatchStream.Observer {
-  private static final Logger log = LoggerFactory.getLogger(Watchers.class);
+  private static final Log log = Slf4jLog.of(Watchers.class);
   private static final int SHORT_STREAMS_LOGGED = 6;
 
   /** How often quiet watchers are advanced, so that they do not resume at a compacted revision. */

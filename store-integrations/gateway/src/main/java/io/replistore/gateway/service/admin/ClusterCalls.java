@@ -5,6 +5,8 @@ import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.MemberRemovedException;
+import io.replistore.api.internal.Log;
+import io.replistore.gateway.log.Slf4jLog;
 import io.replistore.gateway.service.Call;
 import io.replistore.gateway.service.Caller;
 import io.replistore.gateway.service.GatewayContext;
@@ -30,12 +32,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The Cluster service. All calls except the member list block. */
 public final class ClusterCalls {
-  private static final Logger log = LoggerFactory.getLogger(ClusterCalls.class);
+  private static final Log log = Slf4jLog.of(ClusterCalls.class);
 
   private final GatewayContext context;
 

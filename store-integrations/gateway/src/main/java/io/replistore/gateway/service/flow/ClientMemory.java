@@ -2,13 +2,13 @@ package io.replistore.gateway.service.flow;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.cluster.Subscription;
+import io.replistore.api.internal.Log;
+import io.replistore.gateway.log.Slf4jLog;
 import io.replistore.gateway.shaded.grpc.Status;
 import io.replistore.gateway.shaded.grpc.StatusRuntimeException;
 import io.replistore.gateway.translate.EtcdStatus;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Memory that clients make the gateway hold. A connection gets no more than stays free for the
@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * still finds space.
  */
 public final class ClientMemory {
-  private static final Logger log = LoggerFactory.getLogger(ClientMemory.class);
+  private static final Log log = Slf4jLog.of(ClientMemory.class);
 
   /** Larger reservations leave a quarter of the budget to smaller ones. */
   private static final int SMALL = 64 << 10;

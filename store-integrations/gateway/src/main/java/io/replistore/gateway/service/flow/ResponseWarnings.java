@@ -1,13 +1,13 @@
 package io.replistore.gateway.service.flow;
 
 import io.replistore.api.error.ResponseTooLargeException;
+import io.replistore.api.internal.Log;
+import io.replistore.gateway.log.Slf4jLog;
 import io.replistore.gateway.translate.ErrorMapping;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Logs the responses that cannot be sent, because clients often retry them silently. */
 public final class ResponseWarnings {
-  private static final Logger log = LoggerFactory.getLogger(ResponseWarnings.class);
+  private static final Log log = Slf4jLog.of(ResponseWarnings.class);
 
   private final LogThrottle tooLarge = new LogThrottle();
   private final LogThrottle unread = new LogThrottle();

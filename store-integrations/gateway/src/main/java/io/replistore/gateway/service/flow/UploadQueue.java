@@ -2,6 +2,8 @@ package io.replistore.gateway.service.flow;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.cluster.Subscription;
+import io.replistore.api.internal.Log;
+import io.replistore.gateway.log.Slf4jLog;
 import io.replistore.gateway.service.flow.UploadQueue.Lane;
 import io.replistore.gateway.service.flow.UploadQueue.Turn;
 import io.replistore.gateway.shaded.grpc.Status;
@@ -13,8 +15,6 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Makes large requests wait for memory before their bodies are read. A request gets all that it
@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * turns, and each gets no more than stays free.
  */
 public final class UploadQueue {
-  private static final Logger log = LoggerFactory.getLogger(UploadQueue.class);
+  private static final Log log = Slf4jLog.of(UploadQueue.class);
 
   /** Larger requests leave a quarter of the budget to the others, in case their clients stall. */
   private static final int MEDIUM = 128 << 10;

@@ -10,10 +10,12 @@ import io.replistore.api.cluster.Subscription;
 import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.Log;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.RangeOptions;
 import io.replistore.api.kv.Txn;
+import io.replistore.gateway.log.Slf4jLog;
 import io.replistore.gateway.service.flow.DelayedExecutor;
 import io.replistore.gateway.translate.EtcdIds;
 import io.replistore.gateway.translate.ReservedKeys;
@@ -25,15 +27,13 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Member metadata shared between a cluster's gateways. It is kept in the store, so all gateways
  * read the same data, also for a member that is down, without querying peers.
  */
 public final class MemberMetadata {
-  private static final Logger log = LoggerFactory.getLogger(MemberMetadata.class);
+  private static final Log log = Slf4jLog.of(MemberMetadata.class);
 
   /**
    * How long membership must be stable before client URLs are written. Every write consumes a

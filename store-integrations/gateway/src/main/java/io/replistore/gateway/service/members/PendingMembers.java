@@ -10,14 +10,14 @@ import io.replistore.api.error.NotLearnerException;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.internal.ClusterExtensions;
+import io.replistore.api.internal.Log;
+import io.replistore.gateway.log.Slf4jLog;
 import io.replistore.gateway.service.flow.DelayedExecutor;
 import io.replistore.gateway.service.members.MemberMetadata.Known;
 import io.replistore.gateway.translate.EtcdStatus;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Members that were announced by address and have not joined yet. etcd clients add a member before
@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * opened meanwhile do the same, because the first one may be gone.
  */
 public final class PendingMembers {
-  private static final Logger log = LoggerFactory.getLogger(PendingMembers.class);
+  private static final Log log = Slf4jLog.of(PendingMembers.class);
   private static final String ATTRIBUTE = "invited";
   private static final int POLL_MILLIS = 500;
 

@@ -6,13 +6,13 @@ import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.QuorumAtRiskException;
 import io.replistore.api.error.RequestException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.Log;
 import io.replistore.api.internal.MessageText;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
 import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
@@ -26,7 +26,7 @@ import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
  * checked here.
  */
 public abstract class AdminExtension {
-  private static final Logger log = LoggerFactory.getLogger(Admin.class);
+  private static final Log log = Slf4jLog.of(Admin.class);
 
   private final AdminAccess access;
 

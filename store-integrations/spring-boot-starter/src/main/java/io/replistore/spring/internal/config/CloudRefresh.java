@@ -1,12 +1,12 @@
 package io.replistore.spring.internal.config;
 
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import java.lang.reflect.Constructor;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.BeanUtils;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.NestedExceptionUtils;
@@ -18,7 +18,7 @@ import org.springframework.util.ReflectionUtils;
  * it is optional.
  */
 record CloudRefresh(ConfigurableApplicationContext context) {
-  private static final Logger log = LoggerFactory.getLogger(CloudRefresh.class);
+  private static final Log log = Slf4jLog.of(CloudRefresh.class);
   private static final String EVENT =
       "org.springframework.cloud.context.environment.EnvironmentChangeEvent";
   private static final String REBINDER = "configurationPropertiesRebinder";

@@ -12,7 +12,9 @@ import io.replistore.api.config.ConfigView;
 import io.replistore.api.coordination.Coordination;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.api.internal.Log;
 import io.replistore.api.internal.MemberStates;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.engine.SnapshotProgress;
 import io.replistore.core.internal.recipes.config.RequiredConfigReader;
 import io.replistore.core.internal.recipes.config.StoreConfig;
@@ -27,8 +29,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.core.NestedExceptionUtils;
 
 /**
@@ -42,7 +42,7 @@ import org.springframework.core.NestedExceptionUtils;
  * there is a quorum.
  */
 final class ConfigStartup {
-  private static final Logger log = LoggerFactory.getLogger(ConfigStartup.class);
+  private static final Log log = Slf4jLog.of(ConfigStartup.class);
 
   /** The revision of a store that has never been written to. */
   private static final Revision EMPTY_STORE = Revision.of(1);

@@ -1,13 +1,13 @@
 package io.replistore.spring.internal.config;
 
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.recipes.config.RejectionText;
 import java.lang.reflect.Method;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.PropertySource;
@@ -19,7 +19,7 @@ import org.springframework.util.ReflectionUtils;
  * that exist before the store opens, and the checks need plain text before a version is installed.
  */
 final class Decryption {
-  private static final Logger log = LoggerFactory.getLogger(Decryption.class);
+  private static final Log log = Slf4jLog.of(Decryption.class);
 
   private final @Nullable Object converter;
 

@@ -2,6 +2,8 @@ package io.replistore.spring.internal.config;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.spring.internal.config.FallbackSearch.Group;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,8 +20,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Remembers which stored properties have failed a start of this instance. It uses a local file,
@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * then a line for each suspect and each excluded property.
  */
 final class FailedStart {
-  private static final Logger log = LoggerFactory.getLogger(FailedStart.class);
+  private static final Log log = Slf4jLog.of(FailedStart.class);
 
   private final StorePropertiesReader reader;
   private final Path file;

@@ -3,6 +3,8 @@ package io.replistore.spring.internal.config;
 import io.replistore.api.Revision;
 import io.replistore.api.config.ConfigValues;
 import io.replistore.api.config.ConfigVersion;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.recipes.config.RejectionText;
 import io.replistore.core.internal.recipes.config.StartedVersions;
 import io.replistore.core.internal.recipes.config.StoreConfig;
@@ -17,8 +19,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.boot.ApplicationArguments;
 import org.springframework.boot.context.event.ApplicationFailedEvent;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
@@ -33,7 +33,7 @@ import org.springframework.core.env.Environment;
  * the last successful start. Thread-safe.
  */
 final class ObservedStart implements ApplicationListener<ApplicationEvent> {
-  private static final Logger log = LoggerFactory.getLogger(ObservedStart.class);
+  private static final Log log = Slf4jLog.of(ObservedStart.class);
 
   private static final String PROBE = "replistore-lookups";
 

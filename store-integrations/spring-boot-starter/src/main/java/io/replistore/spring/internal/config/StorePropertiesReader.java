@@ -2,6 +2,8 @@ package io.replistore.spring.internal.config;
 
 import io.replistore.api.config.ConfigValues;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.recipes.config.RequiredConfigReader;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -15,8 +17,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -48,7 +48,7 @@ import org.springframework.validation.annotation.Validated;
  * them.
  */
 final class StorePropertiesReader implements RequiredConfigReader<Map<String, Object>> {
-  private static final Logger log = LoggerFactory.getLogger(StorePropertiesReader.class);
+  private static final Log log = Slf4jLog.of(StorePropertiesReader.class);
 
   private final String prefix;
   private final MutablePropertySources environment;

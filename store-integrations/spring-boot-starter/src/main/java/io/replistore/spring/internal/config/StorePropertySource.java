@@ -5,6 +5,8 @@ import io.replistore.api.Revision;
 import io.replistore.api.config.ConfigRejection;
 import io.replistore.api.config.ConfigVersion;
 import io.replistore.api.config.ConfigView;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.recipes.config.RejectionText;
 import io.replistore.core.internal.recipes.config.StoreConfig;
 import io.replistore.spring.StorePropertiesChanged;
@@ -18,8 +20,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactoryInitializer;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -44,7 +44,7 @@ public final class StorePropertySource
   public static final String PREFIX = "replistore.config.prefix";
   static final String NAME = "replistore";
 
-  private static final Logger log = LoggerFactory.getLogger(StorePropertySource.class);
+  private static final Log log = Slf4jLog.of(StorePropertySource.class);
   private static final int NAMES_MAX = 100;
   private static final long APPLY_MILLIS_MAX = 1_000;
 

@@ -4,6 +4,8 @@ import io.replistore.api.Bytes;
 import io.replistore.api.admin.ConfigSetting;
 import io.replistore.api.config.ConfigValues;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.recipes.config.RejectionText;
 import io.replistore.core.internal.recipes.config.TrackedValues;
 import io.replistore.spring.internal.properties.PropertyFormats;
@@ -23,8 +25,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.validation.BindValidationException;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
@@ -41,7 +41,7 @@ import org.springframework.validation.ObjectError;
  * reach the log and the actuator, so they contain no values.
  */
 final class StoredProperties {
-  private static final Logger log = LoggerFactory.getLogger(StoredProperties.class);
+  private static final Log log = Slf4jLog.of(StoredProperties.class);
   private static final Pattern FILE_NAME = Pattern.compile("\\.(ya?ml|properties)$");
   private static final Pattern FILE_LINE = Pattern.compile("(?m)^[\\w.-]++(:\\s| ?=[^=\\r\\n])");
 

@@ -1,6 +1,8 @@
 package io.replistore.spring.internal.jobs;
 
+import io.replistore.api.internal.Log;
 import io.replistore.api.internal.MessageText;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.recipes.job.ownership.JobKind;
 import io.replistore.core.internal.recipes.job.ownership.JobScope;
 import io.replistore.core.internal.recipes.job.ownership.Ownership;
@@ -11,8 +13,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.EmbeddedValueResolver;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -24,7 +24,7 @@ import org.springframework.util.StringValueResolver;
  * Thread-safe.
  */
 final class JobCatalog {
-  private static final Logger log = LoggerFactory.getLogger(JobCatalog.class);
+  private static final Log log = Slf4jLog.of(JobCatalog.class);
 
   private final Jobs jobs;
   private final ConfigurableListableBeanFactory beans;

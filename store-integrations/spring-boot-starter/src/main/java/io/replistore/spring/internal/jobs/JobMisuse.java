@@ -1,6 +1,8 @@
 package io.replistore.spring.internal.jobs;
 
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.spring.OnLeader;
 import io.replistore.spring.OnPartitions;
 import io.replistore.spring.internal.properties.ReplistoreProperties;
@@ -8,8 +10,6 @@ import java.lang.reflect.Method;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.BeanCurrentlyInCreationException;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -20,7 +20,7 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
  * leader, so it only logs a warning.
  */
 final class JobMisuse {
-  private static final Logger log = LoggerFactory.getLogger(JobMisuse.class);
+  private static final Log log = Slf4jLog.of(JobMisuse.class);
 
   private final ConfigurableListableBeanFactory beans;
   private final Set<String> unreported = ConcurrentHashMap.newKeySet();

@@ -1,5 +1,7 @@
 package io.replistore.spring.internal.jobs;
 
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.spring.OnLeader;
 import io.replistore.spring.OnPartitions;
 import io.replistore.spring.internal.properties.ReplistoreProperties.WorkerStart;
@@ -10,8 +12,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.aop.framework.AopConfigException;
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.aop.framework.AopProxyUtils;
@@ -45,7 +45,7 @@ import org.springframework.util.ClassUtils;
 public final class JobPostProcessor extends AbstractBeanFactoryAwareAdvisingPostProcessor
     implements BeanFactoryPostProcessor, SmartInitializingSingleton {
   private static final long serialVersionUID = 1;
-  private static final Logger log = LoggerFactory.getLogger(JobPostProcessor.class);
+  private static final Log log = Slf4jLog.of(JobPostProcessor.class);
 
   private final transient JobCatalog catalog;
 

@@ -4,9 +4,11 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.Log;
 import io.replistore.api.registry.Registration;
 import io.replistore.api.registry.ServiceInstance;
 import io.replistore.api.registry.ServiceRegistry;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.spring.internal.properties.ReplistoreProperties;
 import java.time.Duration;
 import java.util.Set;
@@ -14,8 +16,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
@@ -32,7 +32,7 @@ public final class InstanceRegistration
     implements SmartLifecycle,
         DisposableBean,
         ApplicationListener<AvailabilityChangeEvent<ReadinessState>> {
-  private static final Logger log = LoggerFactory.getLogger(InstanceRegistration.class);
+  private static final Log log = Slf4jLog.of(InstanceRegistration.class);
   private static final Duration PAUSE = Duration.ofSeconds(5);
 
   /** Wildcard bind addresses, which cannot be advertised to clients. */

@@ -2,6 +2,8 @@ package io.replistore.spring.internal.store;
 
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.tls.Contexts;
 import io.replistore.spring.internal.properties.ReplistoreProperties.Tls;
 import java.io.IOException;
@@ -14,8 +16,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
 
@@ -24,7 +24,7 @@ import org.springframework.boot.ssl.SslBundles;
  * CAs from the expiry alarm, and applies the key alias only to incoming connections.
  */
 public final class TlsBundles {
-  private static final Logger log = LoggerFactory.getLogger(TlsBundles.class);
+  private static final Log log = Slf4jLog.of(TlsBundles.class);
 
   private final Supplier<@Nullable SslBundles> registry;
 

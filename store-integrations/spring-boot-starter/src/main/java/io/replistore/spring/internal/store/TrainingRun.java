@@ -2,6 +2,8 @@ package io.replistore.spring.internal.store;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.error.AddressInUseException;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.raft.RaftStore;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.spring.internal.properties.ReplistoreProperties;
@@ -13,8 +15,6 @@ import java.nio.file.Path;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.core.SpringProperties;
 
 /**
@@ -23,7 +23,7 @@ import org.springframework.core.SpringProperties;
  * its identity in the image for every instance to inherit.
  */
 public final class TrainingRun {
-  private static final Logger log = LoggerFactory.getLogger(TrainingRun.class);
+  private static final Log log = Slf4jLog.of(TrainingRun.class);
   private static final Pattern RECORDING =
       Pattern.compile(
           "-XX:(ArchiveClassesAtExit=.+|DumpLoadedClassList=.+|AOTCacheOutput=.+|AOTMode=record)");

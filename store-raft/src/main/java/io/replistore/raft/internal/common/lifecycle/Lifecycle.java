@@ -15,6 +15,8 @@ import static io.replistore.raft.internal.common.lifecycle.Lifecycle.State.STOPP
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.util.ThreadFailures;
 import io.replistore.core.internal.engine.state.Availability;
 import java.util.Objects;
@@ -23,8 +25,6 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Where a member is in its life cycle, and with that whether it serves. Nothing else sets its
@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * thread.
  */
 public final class Lifecycle {
-  private static final Logger log = LoggerFactory.getLogger(Lifecycle.class);
+  private static final Log log = Slf4jLog.of(Lifecycle.class);
 
   private final MemberId member;
   private final ThreadFailures threads;

@@ -2,6 +2,8 @@ package io.replistore.raft.internal.common.peers;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.MemberReport;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.time.LogThrottle;
 import io.replistore.core.internal.store.members.ClusterVersion;
 import io.replistore.core.internal.store.members.ClusterVersion.Feature;
@@ -26,15 +28,13 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Holds the current {@link PeerTable}, records the headers of all messages in it, and relates it to
  * the members: who has the data, and whether this member may vote. Any thread.
  */
 public final class KnownPeers {
-  private static final Logger log = LoggerFactory.getLogger(KnownPeers.class);
+  private static final Log log = Slf4jLog.of(KnownPeers.class);
 
   private static final Duration CANDIDACY_TTL = Duration.ofSeconds(10);
 

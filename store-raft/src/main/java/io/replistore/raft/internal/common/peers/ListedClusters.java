@@ -2,7 +2,9 @@ package io.replistore.raft.internal.common.peers;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.internal.HealthReasons;
+import io.replistore.api.internal.Log;
 import io.replistore.api.internal.MessageText;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.time.LogThrottle;
 import io.replistore.core.internal.store.members.Incarnation;
 import io.replistore.core.time.Ticker;
@@ -18,8 +20,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The clusters that a member may join: those that it has seen at an address from its own {@code
@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * release, neither admits this member nor gives up its own member of that name. Any thread.
  */
 public final class ListedClusters {
-  private static final Logger log = LoggerFactory.getLogger(ListedClusters.class);
+  private static final Log log = Slf4jLog.of(ListedClusters.class);
 
   /** A member's own cluster often calls before the first probe has returned. */
   private static final Duration REPORT_AFTER = Duration.ofSeconds(2);

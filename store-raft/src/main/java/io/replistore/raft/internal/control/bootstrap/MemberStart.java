@@ -1,6 +1,8 @@
 package io.replistore.raft.internal.control.bootstrap;
 
 import io.replistore.api.error.CorruptionException;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.engine.state.LocalState;
 import io.replistore.core.internal.store.members.Incarnation;
 import io.replistore.raft.RaftStoreConfig;
@@ -12,15 +14,13 @@ import io.replistore.raft.internal.control.loop.MemberBase;
 import io.replistore.raft.internal.io.jraft.MemberDisk;
 import java.time.Duration;
 import java.util.concurrent.Executor;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Takes a member out of {@code OPENING}: it runs with its data, or leaves the start to its {@link
  * Bootstrap}.
  */
 public final class MemberStart {
-  private static final Logger log = LoggerFactory.getLogger(MemberStart.class);
+  private static final Log log = Slf4jLog.of(MemberStart.class);
 
   /** How long opening waits for a backup target. {@link Bootstrap} waits for a slower one. */
   private static final Duration LISTING_WAIT = Duration.ofSeconds(2);

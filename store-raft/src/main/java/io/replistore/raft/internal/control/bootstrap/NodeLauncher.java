@@ -4,6 +4,8 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.threads.StoreThreads;
 import io.replistore.core.internal.common.util.ThreadFailures;
 import io.replistore.raft.RaftStoreConfig;
@@ -22,15 +24,13 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Starts and stops a member's Raft node, and stages the backup that it may start from. Its lock
  * makes closing wait for these.
  */
 public final class NodeLauncher implements Bootstrap.Node, AutoCloseable {
-  private static final Logger log = LoggerFactory.getLogger(NodeLauncher.class);
+  private static final Log log = Slf4jLog.of(NodeLauncher.class);
 
   private final RaftStoreConfig config;
   private final Members members;

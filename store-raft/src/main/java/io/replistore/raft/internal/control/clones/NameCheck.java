@@ -1,8 +1,10 @@
 package io.replistore.raft.internal.control.clones;
 
 import io.replistore.api.cluster.MemberId;
+import io.replistore.api.internal.Log;
 import io.replistore.api.internal.MessageText;
 import io.replistore.core.internal.common.duty.DutyStorage;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.context.PeerCalls;
@@ -18,8 +20,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Isolates an empty instance while its name belongs to a running member. A replacement takes over
@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * <p>A step of the control loop; any thread may read the alarm.
  */
 public final class NameCheck {
-  private static final Logger log = LoggerFactory.getLogger(NameCheck.class);
+  private static final Log log = Slf4jLog.of(NameCheck.class);
 
   /** The member gets no notice of the duplicate's end. */
   private static final Duration ALARM_TIME = Duration.ofMinutes(10);

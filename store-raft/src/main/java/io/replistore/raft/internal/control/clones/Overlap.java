@@ -1,12 +1,12 @@
 package io.replistore.raft.internal.control.clones;
 
+import io.replistore.api.internal.Log;
 import io.replistore.core.internal.common.duty.DutyStorage;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.time.Ticker;
 import java.io.IOException;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * How long an empty instance has seen the member of its name running. The time adds up over
@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
  * loop.
  */
 final class Overlap {
-  private static final Logger log = LoggerFactory.getLogger(Overlap.class);
+  private static final Log log = Slf4jLog.of(Overlap.class);
 
   /** One sighting is no evidence about a longer gap, such as a pause of this process. */
   private static final Duration STEP_MAX = Duration.ofSeconds(10);

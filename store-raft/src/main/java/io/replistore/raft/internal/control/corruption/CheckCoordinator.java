@@ -2,7 +2,9 @@ package io.replistore.raft.internal.control.corruption;
 
 import io.replistore.api.cluster.Alarm;
 import io.replistore.api.cluster.MemberId;
+import io.replistore.api.internal.Log;
 import io.replistore.core.internal.common.duty.Duty;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.engine.state.LocalState;
 import io.replistore.core.internal.store.codec.StoreMeta;
 import io.replistore.core.time.Ticker;
@@ -23,12 +25,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Runs one check at a time on the leader: a round of hashes, and more to confirm a difference. */
 final class CheckCoordinator {
-  private static final Logger log = LoggerFactory.getLogger(CheckCoordinator.class);
+  private static final Log log = Slf4jLog.of(CheckCoordinator.class);
 
   /**
    * The gap after a check, in multiples of its duration and at most the interval. It limits the

@@ -1,6 +1,8 @@
 package io.replistore.raft.internal.control.corruption;
 
+import io.replistore.api.internal.Log;
 import io.replistore.core.internal.common.duty.DutyStorage;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.threads.CoalescingTask;
 import io.replistore.core.time.Ticker;
 import java.io.IOException;
@@ -8,8 +10,6 @@ import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Limits the checks that the restarts of one member cause. The check after a restart begins a gap,
@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * Any thread; only the constructor blocks.
  */
 final class RestartGap {
-  private static final Logger log = LoggerFactory.getLogger(RestartGap.class);
+  private static final Log log = Slf4jLog.of(RestartGap.class);
   private static final Pattern TEXT = Pattern.compile("(\\d{1,18}) (\\d{1,18})\n");
 
   private final DutyStorage storage;

@@ -3,7 +3,9 @@ package io.replistore.raft.internal.control.corruption;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.StorageException;
+import io.replistore.api.internal.Log;
 import io.replistore.core.internal.common.duty.Duty;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.engine.state.LocalState;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.Members;
@@ -16,15 +18,13 @@ import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Acts on the {@link Verdict} of a finished check: marks this member's data as verified, raises the
  * alarm for a dispute, or stops this member if a majority has other data.
  */
 final class ResultHandler {
-  private static final Logger log = LoggerFactory.getLogger(CorruptionCheck.class);
+  private static final Log log = Slf4jLog.of(CorruptionCheck.class);
 
   private static final String REMEDY =
       "start the voters that are down, if they have their data. Otherwise back up each member,"

@@ -7,6 +7,7 @@ import io.replistore.api.cluster.MemberHealth;
 import io.replistore.api.cluster.MemberHealth.Condition;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.StoreMetrics;
+import io.replistore.api.internal.Log;
 import io.replistore.core.time.Ticker;
 import io.replistore.raft.RaftStoreConfig;
 import java.time.Duration;
@@ -16,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.slf4j.Logger;
 
 /**
  * Logs state changes of a running member for operators, one line per change. It compares successive
@@ -33,7 +33,7 @@ public final class OperatorEvents {
   private static final String ADDED = "member added" + OF_MEMBER;
   private static final String CHANGED = "member updated" + OF_MEMBER;
 
-  private final Logger log;
+  private final Log log;
   private final String store;
   private final MemberId self;
   private final Ticker ticker;
@@ -77,7 +77,7 @@ public final class OperatorEvents {
    * @param store the cluster name, which appears in every line, as does the member {@code self}
    * @param first the initial state, which is not logged as a change
    */
-  public OperatorEvents(Logger log, String store, MemberId self, Ticker ticker, Observation first) {
+  public OperatorEvents(Log log, String store, MemberId self, Ticker ticker, Observation first) {
     this.log = log;
     this.store = store;
     this.self = self;
@@ -92,7 +92,7 @@ public final class OperatorEvents {
   /**
    * Logs that the cluster knows this member by the address {@code known}, not the configured one.
    */
-  public static void logMove(Logger log, RaftStoreConfig config, String known) {
+  public static void logMove(Log log, RaftStoreConfig config, String known) {
     log.info(
         "configured address differs from the one in the member table; notifying the other members"
             + " store={} member={} configured={} known={}",

@@ -9,8 +9,10 @@ import io.replistore.api.cluster.MemberReport;
 import io.replistore.api.cluster.Role;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.api.internal.Log;
 import io.replistore.core.internal.common.health.Fact;
 import io.replistore.core.internal.common.health.MemberState;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.time.Deadline;
 import io.replistore.core.internal.store.members.MemberEntry;
 import io.replistore.raft.RaftStoreConfig;
@@ -30,12 +32,10 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Observes the {@link Fact}s about this member. {@link MemberState} defines what they mean. */
 public final class Readiness {
-  private static final Logger log = LoggerFactory.getLogger(Readiness.class);
+  private static final Log log = Slf4jLog.of(Readiness.class);
 
   /** The grace period is this many election timeouts: enough for a failover with split votes. */
   private static final int GRACE_ELECTION_TIMEOUTS = 10;

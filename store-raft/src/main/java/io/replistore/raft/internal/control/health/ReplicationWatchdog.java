@@ -2,6 +2,8 @@ package io.replistore.raft.internal.control.health;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.MemberReport;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.time.Ticker;
 import io.replistore.raft.internal.common.context.LeaderTracker;
 import io.replistore.raft.internal.common.context.MemberContext;
@@ -15,8 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Detects and repairs stalled replication. jraft can lose the task that sends entries to a member,
@@ -30,7 +30,7 @@ public final class ReplicationWatchdog {
   /** How often replication to a member is restarted before the leader transfers leadership. */
   static final int RESTARTS_MAX = 2;
 
-  private static final Logger log = LoggerFactory.getLogger(ReplicationWatchdog.class);
+  private static final Log log = Slf4jLog.of(ReplicationWatchdog.class);
 
   /**
    * After how many election timeouts without progress the replication to a member counts as

@@ -1,6 +1,8 @@
 package io.replistore.raft.internal.control.health;
 
 import io.replistore.api.cluster.MemberId;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.leaderlease.LeadershipTransfer;
 import io.replistore.raft.internal.io.jraft.JRaftNode;
@@ -11,8 +13,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Makes an unfit leader resign if a quorum without its slowness exists; see {@link LeaderFitness}.
@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * apply thread, which may be stuck.
  */
 public final class Resignation {
-  private static final Logger log = LoggerFactory.getLogger(Resignation.class);
+  private static final Log log = Slf4jLog.of(Resignation.class);
 
   /** A transfer that fails has stopped writes for an election timeout. */
   private static final long PAUSE_NANOS_MAX = Duration.ofMinutes(1).toNanos();

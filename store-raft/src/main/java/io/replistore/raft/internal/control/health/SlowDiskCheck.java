@@ -1,5 +1,7 @@
 package io.replistore.raft.internal.control.health;
 
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.time.LogThrottle;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.io.jraft.SyncTimes;
@@ -7,15 +9,13 @@ import io.replistore.raft.internal.io.jraft.fitness.LeaderFitness;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Warns of a disk with slow fsyncs, or with reads or writes that keep this member unfit. A majority
  * of faster members hides it, until one of them is down.
  */
 public final class SlowDiskCheck {
-  private static final Logger log = LoggerFactory.getLogger(SlowDiskCheck.class);
+  private static final Log log = Slf4jLog.of(SlowDiskCheck.class);
 
   /** One pause of the process, or a burst of a neighbor's writes, is not enough. */
   private static final int SLOW_SYNCS = 4;

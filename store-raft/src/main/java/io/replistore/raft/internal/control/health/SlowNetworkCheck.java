@@ -1,6 +1,8 @@
 package io.replistore.raft.internal.control.health;
 
 import io.replistore.api.cluster.MemberId;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.time.LogThrottle;
 import io.replistore.raft.internal.common.context.LeaderTracker;
 import io.replistore.raft.internal.common.context.MemberContext;
@@ -9,8 +11,6 @@ import io.replistore.raft.internal.common.peers.KnownPeers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Warns if the connections that this member's requests need keep stalling, as with packet loss: a
@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * gets enough heartbeats through to keep its role, so it is also unfit to lead.
  */
 public final class SlowNetworkCheck {
-  private static final Logger log = LoggerFactory.getLogger(SlowNetworkCheck.class);
+  private static final Log log = Slf4jLog.of(SlowNetworkCheck.class);
 
   // Late polls per minute and member.
   private static final int SUSPECTED = 2;

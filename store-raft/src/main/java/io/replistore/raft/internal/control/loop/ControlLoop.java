@@ -1,5 +1,7 @@
 package io.replistore.raft.internal.control.loop;
 
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.threads.Tasks;
 import io.replistore.core.time.Ticker;
 import io.replistore.raft.internal.common.context.MemberContext;
@@ -12,15 +14,13 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The rounds of a member's control plane. Each polls the peers, and then runs the steps that decide
  * from the result. All of that is on one thread, so the steps need no locks.
  */
 public final class ControlLoop implements Executor {
-  private static final Logger log = LoggerFactory.getLogger(ControlLoop.class);
+  private static final Log log = Slf4jLog.of(ControlLoop.class);
 
   private static final Duration INTERVAL_MIN = Duration.ofMillis(100);
   private static final Duration INTERVAL_MAX = Duration.ofSeconds(2);

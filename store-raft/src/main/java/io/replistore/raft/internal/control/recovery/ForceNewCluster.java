@@ -9,6 +9,8 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.StorageException;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.engine.state.SequenceJump;
 import io.replistore.core.internal.store.backup.RevisionJump;
 import io.replistore.core.internal.store.backup.StateSaver;
@@ -35,15 +37,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Replays a closed member's entire log and bootstraps a new cluster from the result. The member
  * runs on a copy of its directory, isolated from the network.
  */
 public final class ForceNewCluster {
-  private static final Logger log = LoggerFactory.getLogger(ForceNewCluster.class);
+  private static final Log log = Slf4jLog.of(ForceNewCluster.class);
   private static final SecureRandom RANDOM = new SecureRandom();
   private static final long SEQUENCE_JUMP = RestoreOptions.DEFAULT.sequenceJump();
   private static final String DAMAGED = "is damaged and may contain data";

@@ -2,6 +2,8 @@ package io.replistore.raft.internal.control.recovery;
 
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.MajorityAliveException;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.time.Deadline;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.common.context.MemberClock;
@@ -11,8 +13,6 @@ import io.replistore.raft.internal.common.wire.ClusterId;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Applies {@code forceNewCluster} to a member that has just started. It recovers in place if it is
@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * running unchanged, since the majority may need it.
  */
 public final class ForcedRecovery implements Recovery {
-  private static final Logger log = LoggerFactory.getLogger(ForcedRecovery.class);
+  private static final Log log = Slf4jLog.of(ForcedRecovery.class);
 
   /** How long to wait for members that are started together with this one. */
   private static final Duration START_WAIT = Duration.ofSeconds(15);

@@ -8,8 +8,10 @@ import io.replistore.api.error.AmbiguousBackupException;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreClosedException;
+import io.replistore.api.internal.Log;
 import io.replistore.core.BackupArchive;
 import io.replistore.core.BackupFolder;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.store.backup.TimedTarget;
 import io.replistore.core.internal.store.storage.DurableFiles;
 import io.replistore.core.internal.store.storage.FileRetries;
@@ -24,15 +26,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Implements {@code restoreFrom}. The backup is restored into a staging directory, so the member
  * stays empty, and can still join a cluster, until all initial members have the same backup.
  */
 public final class StagedRestore implements AutoCloseable {
-  private static final Logger log = LoggerFactory.getLogger(StagedRestore.class);
+  private static final Log log = Slf4jLog.of(StagedRestore.class);
   private static final Duration STALL_TIMEOUT = Duration.ofMinutes(1);
 
   private final RaftStoreConfig config;

@@ -3,6 +3,8 @@ package io.replistore.raft.internal.control.repair;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.engine.state.LocalState;
 import io.replistore.core.internal.store.backup.StateSaver;
 import io.replistore.core.internal.store.mvcc.StateCopy;
@@ -21,8 +23,6 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Stops a member whose files have disappeared. Writes to deleted files still succeed, so it would
@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * is therefore saved as a backup in {@link KeptData}.
  */
 public final class DirectoryWatch implements AutoCloseable {
-  private static final Logger log = LoggerFactory.getLogger(DirectoryWatch.class);
+  private static final Log log = Slf4jLog.of(DirectoryWatch.class);
 
   private static final String BACKUP = "rescued.backup";
 

@@ -1,5 +1,7 @@
 package io.replistore.raft.internal.control.repair;
 
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.engine.state.LocalState;
 import io.replistore.core.time.Ticker;
 import io.replistore.raft.RaftStoreConfig;
@@ -12,12 +14,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Reports {@link KeptData} in the log and in health, until an operator has removed it. */
 public final class KeptDataAlarm {
-  private static final Logger log = LoggerFactory.getLogger(KeptDataAlarm.class);
+  private static final Log log = Slf4jLog.of(KeptDataAlarm.class);
 
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
 

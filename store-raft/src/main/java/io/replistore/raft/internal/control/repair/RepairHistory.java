@@ -2,6 +2,8 @@ package io.replistore.raft.internal.control.repair;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.store.storage.DurableFiles;
 import io.replistore.core.time.Ticker;
 import java.io.IOException;
@@ -12,8 +14,6 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The repairs of the last hour, kept across restarts in the file {@code REPAIRS} as lines of Unix
@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * damaged file counts as empty, because it must not prevent a repair.
  */
 final class RepairHistory {
-  private static final Logger log = LoggerFactory.getLogger(RepairHistory.class);
+  private static final Log log = Slf4jLog.of(RepairHistory.class);
 
   /** More repairs within {@link #WINDOW} point to faulty hardware, which a copy does not fix. */
   private static final int REPAIRS_MAX = 3;

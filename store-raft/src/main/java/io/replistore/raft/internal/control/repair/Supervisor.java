@@ -8,6 +8,8 @@ import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.MemberRemovedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.threads.DaemonThreads;
 import io.replistore.core.internal.common.threads.Tasks;
 import io.replistore.core.internal.engine.state.Availability;
@@ -29,8 +31,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.locks.ReentrantLock;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Turns a member's failures into transitions of its {@link Lifecycle}. Damage, an obsolete
@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
  * failure stops it.
  */
 public final class Supervisor implements AutoCloseable {
-  private static final Logger log = LoggerFactory.getLogger(Supervisor.class);
+  private static final Log log = Slf4jLog.of(Supervisor.class);
 
   /** After this long without a majority, liveness probes fail as for any stopped member. */
   private static final Duration OVERDUE = Duration.ofMinutes(1);

@@ -2,7 +2,9 @@ package io.replistore.raft.internal.control.upgrade;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.RollbackWindow;
+import io.replistore.api.internal.Log;
 import io.replistore.core.internal.common.duty.Duty;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.store.members.ClusterVersion;
 import io.replistore.core.internal.store.members.Incarnation;
 import io.replistore.core.internal.store.members.MemberTable;
@@ -20,8 +22,6 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Measures how long all members have run this release, and holds the cluster's format back until
@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * extends the window.
  */
 public final class UpgradeClock {
-  private static final Logger log = LoggerFactory.getLogger(UpgradeClock.class);
+  private static final Log log = Slf4jLog.of(UpgradeClock.class);
 
   /** Formats up to this one have no rollback window. */
   private static final ClusterVersion IMMEDIATE = ClusterVersion.V0_4;

@@ -3,6 +3,8 @@ package io.replistore.raft.internal.control.view;
 import io.replistore.api.cluster.AutopilotStatus;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.time.Deadline;
 import io.replistore.raft.internal.common.context.MemberClock;
 import io.replistore.raft.internal.common.context.MemberContext;
@@ -21,13 +23,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The application's interface to the autopilot. Calls block. */
 public record AutopilotView(
     MemberContext context, MembershipController leader, SettingsReporter reporter) {
-  private static final Logger log = LoggerFactory.getLogger(AutopilotView.class);
+  private static final Log log = Slf4jLog.of(AutopilotView.class);
   private static final Duration CHECK_INTERVAL = Duration.ofMillis(50);
 
   /** How long closing waits for a vote handover; well within a pod's default grace period. */

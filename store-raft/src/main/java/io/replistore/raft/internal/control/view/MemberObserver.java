@@ -1,5 +1,6 @@
 package io.replistore.raft.internal.control.view;
 
+import io.replistore.api.internal.Log;
 import io.replistore.core.internal.engine.state.LocalState;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.Members;
@@ -8,7 +9,6 @@ import io.replistore.raft.internal.control.health.OperatorEvents;
 import io.replistore.raft.internal.data.snapshot.SnapshotCounts;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
-import org.slf4j.Logger;
 
 /** Observes a member whenever its state may have changed, and feeds its {@link OperatorEvents}. */
 public record MemberObserver(
@@ -21,7 +21,7 @@ public record MemberObserver(
    * @param isOver whether logging should stop
    * @return stops the logging
    */
-  public Runnable begin(Logger log, Executor executor, BooleanSupplier isOver) {
+  public Runnable begin(Log log, Executor executor, BooleanSupplier isOver) {
     Members members = context.members();
     OperatorEvents lines =
         new OperatorEvents(log, members.cluster(), members.self(), context.ticker(), check());

@@ -2,7 +2,9 @@ package io.replistore.raft.internal.data.snapshot;
 
 import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.Log;
 import io.replistore.core.internal.common.duty.Duty;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.io.jraft.JRaftNode;
 import io.replistore.raft.internal.io.jraft.MemberDisk;
@@ -14,12 +16,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Triggers a snapshot on a member's Raft node whenever one is due. */
 public final class MemberSnapshots {
-  private static final Logger log = LoggerFactory.getLogger(MemberSnapshots.class);
+  private static final Log log = Slf4jLog.of(MemberSnapshots.class);
 
   /**
    * At startup, a log larger than this multiple of {@code snapshotLogBytes} is truncated. A smaller

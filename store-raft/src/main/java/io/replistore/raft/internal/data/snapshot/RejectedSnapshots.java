@@ -2,6 +2,8 @@ package io.replistore.raft.internal.data.snapshot;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.raft.internal.io.jraft.JRaftNode;
 import io.replistore.raft.shaded.alipay.sofa.jraft.Status;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.NodeImpl;
@@ -16,15 +18,13 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Verifies the leader's snapshot when a follower fails to copy it. A corrupt snapshot would be
  * rejected forever, so this member then transfers leadership, and the next leader sends its own.
  */
 public final class RejectedSnapshots implements Replicator.ReplicatorStateListener {
-  private static final Logger log = LoggerFactory.getLogger(RejectedSnapshots.class);
+  private static final Log log = Slf4jLog.of(RejectedSnapshots.class);
 
   private final NodeImpl node;
   private final Predicate<PeerId> isSending;

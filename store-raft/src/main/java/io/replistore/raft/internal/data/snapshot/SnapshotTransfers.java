@@ -2,6 +2,8 @@ package io.replistore.raft.internal.data.snapshot;
 
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.threads.Tasks;
 import io.replistore.core.internal.store.apply.StateMachine;
 import io.replistore.raft.internal.data.snapshot.SnapshotCounts.Step;
@@ -16,8 +18,6 @@ import java.io.IOException;
 import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Saves the state machine as a snapshot, and loads it from one. Runs on the apply thread of the
@@ -32,7 +32,7 @@ public record SnapshotTransfers(
     SnapshotCounts counts,
     BiConsumer<String, @Nullable Throwable> onFailure,
     LongConsumer beforeLoad) {
-  private static final Logger log = LoggerFactory.getLogger(SnapshotTransfers.class);
+  private static final Log log = Slf4jLog.of(SnapshotTransfers.class);
 
   /** Saves a snapshot, and calls {@code done} when it is complete or has failed. */
   public void save(SnapshotWriter writer, Closure done) {

@@ -3,8 +3,10 @@ package io.replistore.raft.internal.data.space;
 import io.replistore.api.cluster.Alarm;
 import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.Log;
 import io.replistore.core.internal.common.duty.Duty;
 import io.replistore.core.internal.common.duty.DutyKind;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.threads.Tasks;
 import io.replistore.core.internal.common.time.LogThrottle;
 import io.replistore.core.internal.engine.state.LocalState;
@@ -27,15 +29,13 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Measures a member's volume, and executes the {@link SpacePlan} that follows: limits the log,
  * keeps the reserve, and starts the {@link SpaceReclaimer}.
  */
 public final class SpaceMonitor implements AutoCloseable {
-  private static final Logger log = LoggerFactory.getLogger(SpaceMonitor.class);
+  private static final Log log = Slf4jLog.of(SpaceMonitor.class);
   private static final Duration RECHECK_DELAY = Duration.ofMillis(50);
 
   /** The default request timeout. */

@@ -4,6 +4,8 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.time.LogThrottle;
 import io.replistore.core.internal.store.storage.DurableFiles;
 import io.replistore.core.internal.store.storage.PrivateFiles;
@@ -24,8 +26,6 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The file {@code staging/COMMITTED}, which older releases delete when they open the directory. The
@@ -43,7 +43,7 @@ import org.slf4j.LoggerFactory;
 final class CommitMarkFile implements CommitMarks.Storage {
   static final String NAME = "COMMITTED";
 
-  private static final Logger log = LoggerFactory.getLogger(CommitMarkFile.class);
+  private static final Log log = Slf4jLog.of(CommitMarkFile.class);
 
   private static final int CHECKSUM_OFFSET = 12 + 16 * CommitMarks.COUNT_MAX;
   private static final int RECORD_BYTES = CHECKSUM_OFFSET + 4;

@@ -6,6 +6,8 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.DataDirectoryMismatchException;
 import io.replistore.api.error.StorageException;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.store.members.Incarnation;
 import io.replistore.core.internal.store.storage.DurableFiles;
 import io.replistore.core.internal.store.storage.EtcdMarker;
@@ -25,8 +27,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Empties a damaged data directory by moving its content into {@link #ASIDE}, which holds the
@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
  * without data.
  */
 public final class DamagedDirectory {
-  private static final Logger log = LoggerFactory.getLogger(DamagedDirectory.class);
+  private static final Log log = Slf4jLog.of(DamagedDirectory.class);
 
   static final String ASIDE = "damaged";
 

@@ -11,6 +11,8 @@ import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnsupportedFormatException;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.store.members.ClusterVersion;
 import io.replistore.core.internal.store.storage.DurableFiles;
 import io.replistore.core.internal.store.storage.FileRetries;
@@ -28,8 +30,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The directory of one member, held by a lock while the store is open:
@@ -52,7 +52,7 @@ import org.slf4j.LoggerFactory;
  * record or note something throw {@link StorageException} if IDENTITY cannot be written.
  */
 final class DataDirectory implements AutoCloseable {
-  private static final Logger log = LoggerFactory.getLogger(DataDirectory.class);
+  private static final Log log = Slf4jLog.of(DataDirectory.class);
   private static final long IDENTITY_BYTES_MAX = 4_096;
 
   /** A marker file that exists while the content is incomplete. */

@@ -2,6 +2,8 @@ package io.replistore.raft.internal.io.disk;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.store.storage.DurableFiles;
 import io.replistore.core.internal.store.storage.PrivateFiles;
 import java.io.IOException;
@@ -16,12 +18,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Observes an open data directory through its path, as the next start would find it. */
 final class DirectoryFiles {
-  private static final Logger log = LoggerFactory.getLogger(DirectoryFiles.class);
+  private static final Log log = Slf4jLog.of(DirectoryFiles.class);
   private static final String TABLE = ".sst";
   private static final String STAGING = ".tmp";
 

@@ -1,14 +1,14 @@
 package io.replistore.raft.internal.io.disk;
 
 import io.replistore.api.error.DataDirectoryInUseException;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.store.storage.PrivateFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * An exclusive lock on a data directory, both within this JVM and across processes.
@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  */
 record DirectoryLock(Path root, FileChannel processes, DescriptorLock descriptor, FileChannel jvm)
     implements AutoCloseable {
-  private static final Logger log = LoggerFactory.getLogger(DirectoryLock.class);
+  private static final Log log = Slf4jLog.of(DirectoryLock.class);
 
   /** Locked against other processes. */
   static final String PROCESSES = "LOCK";

@@ -2,6 +2,8 @@ package io.replistore.raft.internal.io.disk;
 
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.StorageException;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.store.storage.DurableFiles;
 import io.replistore.core.internal.store.storage.FileRetries;
 import io.replistore.core.internal.store.storage.rocksdb.NativePaths;
@@ -27,15 +29,13 @@ import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WALRecoveryMode;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Replaces a damaged Raft log with its readable entries. The result may lack acknowledged entries,
  * so this is only for a copy of a directory that will never rejoin its cluster.
  */
 final class LogSalvage {
-  private static final Logger log = LoggerFactory.getLogger(LogSalvage.class);
+  private static final Log log = Slf4jLog.of(LogSalvage.class);
   private static final LogEntryCodecFactory CODEC = LogEntryV2CodecFactory.getInstance();
 
   private long lastIndex;

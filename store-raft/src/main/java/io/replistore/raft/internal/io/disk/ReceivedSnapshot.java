@@ -1,6 +1,8 @@
 package io.replistore.raft.internal.io.disk;
 
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.store.storage.DurableFiles;
 import io.replistore.raft.internal.io.jraft.RetryingSnapshotStorage;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LocalFileMetaOutter.LocalFileMeta;
@@ -10,8 +12,6 @@ import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Set;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A snapshot received from another member. Each file is verified against its checksum on arrival.
@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * continue nor restart.
  */
 final class ReceivedSnapshot extends RetryingSnapshotStorage.Writer {
-  private static final Logger log = LoggerFactory.getLogger(ReceivedSnapshot.class);
+  private static final Log log = Slf4jLog.of(ReceivedSnapshot.class);
 
   private final ReportingSnapshotStorage storage;
   private final Set<String> checked = new HashSet<>();

@@ -3,6 +3,8 @@ package io.replistore.raft.internal.io.disk;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.store.storage.DurableFiles;
 import io.replistore.core.internal.store.storage.FileRetries;
 import io.replistore.raft.internal.io.jraft.RetryingSnapshotStorage;
@@ -28,15 +30,13 @@ import java.nio.file.Path;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The snapshot directory, extended to report why a snapshot cannot be created or completed, or the
  * newest one cannot be opened. jraft discards the cause and stops the member.
  */
 class ReportingSnapshotStorage extends RetryingSnapshotStorage {
-  private static final Logger log = LoggerFactory.getLogger(ReportingSnapshotStorage.class);
+  private static final Log log = Slf4jLog.of(ReportingSnapshotStorage.class);
 
   private final Path directory;
   private final RaftOptions options;

@@ -3,7 +3,9 @@ package io.replistore.raft.internal.io.disk;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.replistore.api.internal.Log;
 import io.replistore.api.lease.LeaseId;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.store.storage.PrivateFiles;
 import io.replistore.raft.internal.common.wire.ClusterId;
 import io.replistore.raft.internal.io.jraft.SessionStorage;
@@ -17,8 +19,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The file {@code staging/SESSIONS}, which older releases delete when they open the directory.
@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * sessions of a torn or missing file expire.
  */
 final class SessionFile implements SessionStorage {
-  private static final Logger log = LoggerFactory.getLogger(SessionFile.class);
+  private static final Log log = Slf4jLog.of(SessionFile.class);
 
   static final String NAME = "SESSIONS";
 

@@ -1,6 +1,8 @@
 package io.replistore.raft.internal.io.disk;
 
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -9,14 +11,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Rejects a leader's snapshot that does not fit on this member's volume, and backs off. Any thread.
  */
 final class SnapshotAdmission {
-  private static final Logger log = LoggerFactory.getLogger(SnapshotAdmission.class);
+  private static final Log log = Slf4jLog.of(SnapshotAdmission.class);
   private static final long PAUSE_NANOS_MIN = TimeUnit.SECONDS.toNanos(1);
   private static final long PAUSE_NANOS_MAX = TimeUnit.SECONDS.toNanos(16);
 

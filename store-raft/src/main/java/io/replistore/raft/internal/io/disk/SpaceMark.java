@@ -1,11 +1,11 @@
 package io.replistore.raft.internal.io.disk;
 
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.store.storage.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * An empty file in {@code staging} with a fact about the volume that a restart must not forget.
@@ -15,7 +15,7 @@ public final class SpaceMark {
   /** The volume has shrunk. It would otherwise look like a small one that the store has filled. */
   public static final String SHRUNK = "SHRUNK";
 
-  private static final Logger log = LoggerFactory.getLogger(SpaceMark.class);
+  private static final Log log = Slf4jLog.of(SpaceMark.class);
 
   private final Path file;
   private volatile boolean isRecorded;

@@ -1,5 +1,7 @@
 package io.replistore.raft.internal.io.disk;
 
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.store.storage.PrivateFiles;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -7,8 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.SplittableRandom;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The file {@code staging/RESERVE}, which holds the space that a member needs to reopen and to
@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 public final class SpaceReserve {
   static final String NAME = "RESERVE";
 
-  private static final Logger log = LoggerFactory.getLogger(SpaceReserve.class);
+  private static final Log log = Slf4jLog.of(SpaceReserve.class);
   private static final int CHUNK_BYTES = 256 << 10;
   private static final long NONE = -1;
 

@@ -1,5 +1,7 @@
 package io.replistore.raft.internal.io.jraft;
 
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.raft.shaded.alipay.sofa.jraft.Status;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.EnumOutter.ErrorType;
 import io.replistore.raft.shaded.alipay.sofa.jraft.error.RaftError;
@@ -8,8 +10,6 @@ import io.replistore.raft.shaded.disruptor.ExceptionHandler;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Stops a node when its proposal thread or apply thread throws, most likely because it is out of
@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * counted but in no log, and accept no more.
  */
 record FailStop(GuardedNode node) implements ExceptionHandler<Object> {
-  private static final Logger log = LoggerFactory.getLogger(FailStop.class);
+  private static final Log log = Slf4jLog.of(FailStop.class);
 
   /** How long to wait for memory. */
   static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);

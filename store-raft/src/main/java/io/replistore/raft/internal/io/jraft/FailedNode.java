@@ -1,5 +1,7 @@
 package io.replistore.raft.internal.io.jraft;
 
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.NodeImpl;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.Scheduler;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.LogManager;
@@ -9,8 +11,6 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.util.RepeatedTimer;
 import io.replistore.raft.shaded.disruptor.dsl.Disruptor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Closes a Raft node that could not start because its log or term is unreadable. jraft's shutdown
@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * open, including the log's lock.
  */
 final class FailedNode {
-  private static final Logger log = LoggerFactory.getLogger(FailedNode.class);
+  private static final Log log = Slf4jLog.of(FailedNode.class);
 
   private FailedNode() {}
 

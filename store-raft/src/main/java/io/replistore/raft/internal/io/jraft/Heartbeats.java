@@ -1,6 +1,8 @@
 package io.replistore.raft.internal.io.jraft;
 
 import io.replistore.api.cluster.MemberId;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.threads.Tasks;
 import io.replistore.core.internal.store.members.ClusterVersion.Feature;
 import io.replistore.raft.internal.common.context.Members;
@@ -15,8 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Sends a leader's periodic heartbeats, all on one thread. A heartbeat that might block goes to
@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * #LEARNER_INTERVALS} intervals.
  */
 final class Heartbeats implements RaftTimers.HeartbeatSender {
-  private static final Logger log = LoggerFactory.getLogger(Heartbeats.class);
+  private static final Log log = Slf4jLog.of(Heartbeats.class);
 
   private static final int LEARNER_INTERVALS = 8;
 

@@ -5,6 +5,8 @@ import io.replistore.api.cluster.Role;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.threads.DaemonThreads;
 import io.replistore.core.internal.common.time.Deadline;
 import io.replistore.raft.RaftStoreConfig;
@@ -38,12 +40,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** A member's Raft node, from startup to complete shutdown. */
 public final class JRaftNode implements AutoCloseable {
-  private static final Logger log = LoggerFactory.getLogger(JRaftNode.class);
+  private static final Log log = Slf4jLog.of(JRaftNode.class);
   private static final long CALLBACK_IDLE_SECONDS = 10;
   private static final long JOIN_SECONDS_MAX = 30;
 

@@ -6,6 +6,8 @@ import io.replistore.api.cluster.Role;
 import io.replistore.api.cluster.TimingListener.LogStep;
 import io.replistore.api.error.MemberRemovedException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.util.ThreadFailures;
 import io.replistore.core.internal.engine.state.LocalState;
 import io.replistore.raft.internal.common.context.MemberContext;
@@ -20,12 +22,10 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** A member's Raft node for other components: absent until the node has started. */
 public final class MemberNode implements Supplier<@Nullable JRaftNode>, Prober.Self {
-  private static final Logger log = LoggerFactory.getLogger(MemberNode.class);
+  private static final Log log = Slf4jLog.of(MemberNode.class);
   private static final long SYNC_POLL_NANOS = 100_000_000;
 
   private final MemberContext context;

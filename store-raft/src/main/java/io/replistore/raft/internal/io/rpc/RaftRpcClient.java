@@ -2,6 +2,8 @@ package io.replistore.raft.internal.io.rpc;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.TimingListener;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.context.RttEstimator;
@@ -29,8 +31,6 @@ import io.replistore.raft.shaded.protobuf.Message;
 import java.time.Duration;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Sends a Raft node's messages to other members.
@@ -41,7 +41,7 @@ import org.slf4j.LoggerFactory;
  * treats it like any lost message and retries.
  */
 public final class RaftRpcClient implements RpcClient {
-  private static final Logger log = LoggerFactory.getLogger(RaftRpcClient.class);
+  private static final Log log = Slf4jLog.of(RaftRpcClient.class);
 
   /** The minimum usable network throughput: 128 KiB/s. */
   private static final long BYTES_PER_MILLI_MIN = 128;

@@ -1,5 +1,7 @@
 package io.replistore.raft.internal.io.rpc;
 
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.threads.Tasks;
 import io.replistore.raft.internal.io.transport.call.CallFailedException;
 import io.replistore.raft.internal.io.transport.call.CallListener;
@@ -10,8 +12,6 @@ import io.replistore.raft.shaded.protobuf.Message;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Decodes the response to a Raft message and passes it to the node.
@@ -25,7 +25,7 @@ record ResponseListener(
     Consumer<Message> observer,
     Predicate<Message> isQuick)
     implements CallListener {
-  private static final Logger log = LoggerFactory.getLogger(ResponseListener.class);
+  private static final Log log = Slf4jLog.of(ResponseListener.class);
 
   @Override
   public void onResponse(int responseType, byte[] body) {

@@ -3,6 +3,8 @@ package io.replistore.core.internal.recipes.job.ownership;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.api.coordination.LossReason;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -14,8 +16,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The holds of one {@link Joined}, and the runs under them. A hold is released only when its runs
@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * store, which take locks of their own.
  */
 final class FencedRuns {
-  private static final Logger log = LoggerFactory.getLogger(FencedRuns.class);
+  private static final Log log = Slf4jLog.of(FencedRuns.class);
 
   private final Ownership ownership;
 

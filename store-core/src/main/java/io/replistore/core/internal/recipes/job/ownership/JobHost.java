@@ -3,6 +3,8 @@ package io.replistore.core.internal.recipes.job.ownership;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.api.coordination.SessionRecipes;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.util.Futures;
 import io.replistore.core.internal.common.util.Upkeep;
 import io.replistore.core.internal.recipes.runtime.BlockedRecipes;
@@ -23,15 +25,13 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The instance on which jobs run: its store, its name, whether it can work, and the loop that
  * manages the jobs. The jobs themselves run on other threads. Thread-safe.
  */
 public final class JobHost {
-  private static final Logger log = LoggerFactory.getLogger(JobHost.class);
+  private static final Log log = Slf4jLog.of(JobHost.class);
 
   /** A wall clock is compared with the monotonic one at least this often. */
   public static final Duration CLOCK_CHECK = Duration.ofSeconds(5);

@@ -1,6 +1,8 @@
 package io.replistore.core.internal.recipes.job.ownership;
 
+import io.replistore.api.internal.Log;
 import io.replistore.api.internal.MessageText;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -11,15 +13,13 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The life cycle of a set of elections or partition groups. This instance participates from the
  * start, or an earlier call, until the stop and the return of its runs. Thread-safe.
  */
 public final class JobRegistry {
-  private static final Logger log = LoggerFactory.getLogger(JobRegistry.class);
+  private static final Log log = Slf4jLog.of(JobRegistry.class);
 
   private enum State {
     NEW,

@@ -1,13 +1,13 @@
 package io.replistore.core.internal.recipes.job.ownership;
 
 import io.replistore.api.cluster.Subscription;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import java.util.concurrent.CompletableFuture;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** This instance in one election or group, from joining it to leaving it. Thread-safe. */
 abstract sealed class Joined permits JoinedElection, JoinedGroup {
-  private static final Logger log = LoggerFactory.getLogger(Joined.class);
+  private static final Log log = Slf4jLog.of(Joined.class);
 
   final Ownership ownership;
   final String self;

@@ -10,19 +10,18 @@ import io.replistore.api.coordination.LossReason;
 import io.replistore.api.coordination.PartitionOwner;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.recipes.runtime.BlockedRecipes;
 import io.replistore.core.internal.recipes.runtime.FailureStreak;
-import io.replistore.core.internal.recipes.runtime.LoggedFailure;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** This instance's candidacy in one election. Publishes its changes as events. */
 final class JoinedElection extends Joined implements CandidateListener {
-  private static final Logger log = LoggerFactory.getLogger(JoinedElection.class);
+  private static final Log log = Slf4jLog.of(JoinedElection.class);
 
   private final Election election;
   private final ElectionEvents listener = ownership.host().events();
@@ -125,7 +124,7 @@ final class JoinedElection extends Joined implements CandidateListener {
     try {
       listener.onGranted(election.name(), leadership);
     } catch (RuntimeException | Error e) {
-      log.warn("a leadership listener failed {}", ownership.scope(), LoggedFailure.of(e));
+      log.warn("a leadership listener failed {}", ownership.scope(), e);
       listenerStatus.onBlocked(FailureStreak.ofElectedListener(e));
     }
   }

@@ -9,6 +9,8 @@ import io.replistore.api.coordination.PartitionOwner;
 import io.replistore.api.error.PartitionCountMismatchException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.recipes.session.RecoveryListener;
 import java.time.Duration;
 import java.util.Map;
@@ -16,12 +18,10 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** This instance's participation in one partition group. */
 final class JoinedGroup extends Joined implements RecoveryListener {
-  private static final Logger log = LoggerFactory.getLogger(JoinedGroup.class);
+  private static final Log log = Slf4jLog.of(JoinedGroup.class);
 
   /** The recipe's maximum. A slow call only delays the balance, but an overlap repeats work. */
   private static final Duration HAND_OVER_TIMEOUT = Duration.ofHours(24);

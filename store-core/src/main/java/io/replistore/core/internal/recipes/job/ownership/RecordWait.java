@@ -1,20 +1,20 @@
 package io.replistore.core.internal.recipes.job.ownership;
 
 import io.replistore.api.cluster.Subscription;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Delays the release of holds until their jobs have recorded the hand-over. Thousands of records
  * can take long, so it only gives up when the store has accepted none for a while. Thread-safe.
  */
 final class RecordWait {
-  private static final Logger log = LoggerFactory.getLogger(RecordWait.class);
+  private static final Log log = Slf4jLog.of(RecordWait.class);
 
   /** It covers a failover of the store. */
   private static final Duration SILENCE_MAX = Duration.ofSeconds(5);

@@ -1,15 +1,15 @@
 package io.replistore.core.internal.recipes.job.ownership;
 
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Lets a run continue after a partition has failed, and keeps the exceptions for its end. */
 public final class RunFailures {
-  private static final Logger log = LoggerFactory.getLogger(RunFailures.class);
+  private static final Log log = Slf4jLog.of(RunFailures.class);
 
   /** Bounds the stack trace of a run in which thousands of partitions fail. */
   private static final int FAILURES_MAX = 10;

@@ -1,14 +1,14 @@
 package io.replistore.core.internal.recipes.job.ownership;
 
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.time.Backoff;
 import io.replistore.core.internal.recipes.job.ownership.Fitness.Defect;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps this instance out of an election or group while it cannot work and another instance has
@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * belongs to the host's loop.
  */
 final class Standby {
-  private static final Logger log = LoggerFactory.getLogger(Standby.class);
+  private static final Log log = Slf4jLog.of(Standby.class);
 
   private static final Duration POLL = Duration.ofSeconds(1);
 

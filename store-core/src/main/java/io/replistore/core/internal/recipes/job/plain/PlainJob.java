@@ -9,9 +9,11 @@ import io.replistore.api.coordination.LossListener;
 import io.replistore.api.coordination.Schedule;
 import io.replistore.api.coordination.ScheduledJob;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.Log;
 import io.replistore.api.internal.MessageText;
 import io.replistore.api.internal.job.LocalJobs;
 import io.replistore.api.kv.Compare;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.threads.DaemonPool;
 import io.replistore.core.internal.recipes.job.ownership.FencedRun;
 import io.replistore.core.internal.recipes.job.ownership.JobHost;
@@ -37,14 +39,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One scheduled job with an election or a partition group of its own, from its start to its end.
  */
 final class PlainJob implements ScheduledJob {
-  private static final Logger log = LoggerFactory.getLogger(PlainJob.class);
+  private static final Log log = Slf4jLog.of(PlainJob.class);
 
   private final PlainJobs.Instance instance;
   private final String name;

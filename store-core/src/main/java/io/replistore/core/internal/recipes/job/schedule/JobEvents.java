@@ -1,13 +1,14 @@
 package io.replistore.core.internal.recipes.job.schedule;
 
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.Log;
 import io.replistore.api.internal.MessageText;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.time.LogThrottle;
 import io.replistore.core.internal.recipes.job.JobRecord;
 import io.replistore.core.internal.recipes.job.ownership.JobHost;
 import io.replistore.core.internal.recipes.job.ownership.JobScope;
 import io.replistore.core.internal.recipes.runtime.BlockedRecipes;
-import io.replistore.core.internal.recipes.runtime.LoggedFailure;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -16,12 +17,10 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Counts and logs what happens to one job on this instance. Any thread may read it. */
 public final class JobEvents {
-  private static final Logger log = LoggerFactory.getLogger(JobEvents.class);
+  private static final Log log = Slf4jLog.of(JobEvents.class);
 
   /** A scheduler also rejects runs while the context closes, which needs no attention. */
   private static final Duration REJECTION_GRACE = Duration.ofMinutes(1);
@@ -114,7 +113,7 @@ public final class JobEvents {
     log.warn(
         "a job has ended on this instance, because the scheduler's error handler threw {}",
         job,
-        LoggedFailure.of(cause));
+        cause);
   }
 
   void onRejected() {

@@ -5,11 +5,13 @@ import io.replistore.api.KeyValue;
 import io.replistore.api.Revision;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.Log;
 import io.replistore.api.internal.MessageText;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.RangeOptions;
 import io.replistore.api.kv.RangeResult;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.recipes.job.JobKeys;
 import io.replistore.core.internal.recipes.job.JobRecord;
 import io.replistore.core.internal.recipes.job.RerunRequest;
@@ -33,12 +35,10 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The keys of the scheduled jobs in one store. Thread-safe. */
 public final class JobStore {
-  private static final Logger log = LoggerFactory.getLogger(JobStore.class);
+  private static final Log log = Slf4jLog.of(JobStore.class);
 
   /** How overdue a record must be. Other applications, and a rollback, may have the job. */
   static final Duration RECORD_RETENTION = Duration.ofDays(30);

@@ -1,9 +1,10 @@
 package io.replistore.core.internal.recipes.job.schedule;
 
+import io.replistore.api.internal.Log;
 import io.replistore.api.internal.MessageText;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.threads.Tasks;
 import io.replistore.core.internal.recipes.job.ownership.JobHost;
-import io.replistore.core.internal.recipes.runtime.LoggedFailure;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -11,13 +12,11 @@ import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Runs a job on an executor, one run at a time, and logs its failures. */
 public record LoggingExecutor(String job, Executor threads, boolean isInline)
     implements JobExecutor {
-  private static final Logger log = LoggerFactory.getLogger(LoggingExecutor.class);
+  private static final Log log = Slf4jLog.of(LoggingExecutor.class);
 
   /** Runs the job in the call that advances the clock of a store without threads. */
   public static LoggingExecutor inline(String job, JobHost host) {
@@ -41,10 +40,7 @@ public record LoggingExecutor(String job, Executor threads, boolean isInline)
         throw failed; // to the test that advances the clock
       }
       Throwable cause = e instanceof UndeclaredThrowableException ? e.getCause() : e;
-      log.warn(
-          "a job has failed job={}",
-          MessageText.line(job, 300),
-          cause == null ? null : LoggedFailure.of(cause));
+      log.warn("a job has failed job={}", MessageText.line(job, 300), cause);
     } finally {
       onReady.accept(Optional.empty());
     }

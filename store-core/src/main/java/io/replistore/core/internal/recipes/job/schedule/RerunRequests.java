@@ -5,7 +5,9 @@ import io.replistore.api.Revision;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.internal.CompactionAware;
+import io.replistore.api.internal.Log;
 import io.replistore.api.watch.Watcher;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.recipes.job.Failures;
 import io.replistore.core.internal.recipes.job.JobKeys;
 import io.replistore.core.internal.recipes.job.RerunRequest;
@@ -18,8 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Finds the reruns that operators have requested for one job. It polls, which needs no recovery
@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * the polls. The state belongs to the host's loop.
  */
 final class RerunRequests {
-  private static final Logger log = LoggerFactory.getLogger(RerunRequests.class);
+  private static final Log log = Slf4jLog.of(RerunRequests.class);
   private static final Duration POLL_MIN = Duration.ofSeconds(2);
 
   private final JobHost host;

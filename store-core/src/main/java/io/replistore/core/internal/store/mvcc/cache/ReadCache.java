@@ -5,14 +5,14 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyValue;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.memory.MemoryBudget;
 import io.replistore.core.internal.store.codec.IndexEntry;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicLongArray;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A size-bounded cache of the newest versions of frequently read keys. Readers add entries; the
@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * same stripe at that moment.
  */
 public final class ReadCache {
-  private static final Logger log = LoggerFactory.getLogger(ReadCache.class);
+  private static final Log log = Slf4jLog.of(ReadCache.class);
   private static final int STRIPES = 4096;
   private final long bytesMax;
 

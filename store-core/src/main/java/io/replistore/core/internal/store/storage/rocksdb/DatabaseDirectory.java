@@ -3,6 +3,8 @@ package io.replistore.core.internal.store.storage.rocksdb;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 
 import io.replistore.api.error.DataDirectoryInUseException;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.store.storage.DurableFiles;
 import io.replistore.core.internal.store.storage.FileRetries;
 import io.replistore.core.internal.store.storage.PrivateFiles;
@@ -22,8 +24,6 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.SstFileReader;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The locked directory of one storage. The directory contains the database and, during a restore,
@@ -42,7 +42,7 @@ import org.slf4j.LoggerFactory;
  * directory.
  */
 final class DatabaseDirectory implements AutoCloseable {
-  private static final Logger log = LoggerFactory.getLogger(DatabaseDirectory.class);
+  private static final Log log = Slf4jLog.of(DatabaseDirectory.class);
   private static final String TABLE_FILE_SUFFIX = ".sst";
 
   private final Path root;

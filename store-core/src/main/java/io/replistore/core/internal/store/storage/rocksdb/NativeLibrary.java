@@ -3,6 +3,8 @@ package io.replistore.core.internal.store.storage.rocksdb;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.replistore.api.error.StorageException;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.store.storage.DurableFiles;
 import io.replistore.core.internal.store.storage.FileRetries;
 import java.io.File;
@@ -19,8 +21,6 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.NativeLibraryLoader;
 import org.rocksdb.RocksDB;
 import org.rocksdb.util.Environment;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Loads RocksDB's native library, which must happen before any other use of RocksDB.
@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * into a unique directory.
  */
 public final class NativeLibrary {
-  private static final Logger log = LoggerFactory.getLogger(NativeLibrary.class);
+  private static final Log log = Slf4jLog.of(NativeLibrary.class);
   private static final String PREFIX = "replistore-rocksdb-";
 
   /** The age at which an extracted library counts as abandoned; longer than any load takes. */

@@ -4,6 +4,8 @@ import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.DataDirectoryInUseException;
 import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreClosedException;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.store.storage.DurableFiles;
 import io.replistore.core.internal.store.storage.FileRetries;
 import io.replistore.core.internal.store.storage.OrderedStorage;
@@ -19,8 +21,6 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.LiveFileMetaData;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Tables on disk in RocksDB: one column family per table, one write batch per commit, and no
@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * StoreClosedException}.
  */
 public final class RocksDbStorage implements OrderedStorage {
-  private static final Logger log = LoggerFactory.getLogger(RocksDbStorage.class);
+  private static final Log log = Slf4jLog.of(RocksDbStorage.class);
 
   /** How long closing and restoring wait for readers to finish. */
   private static final Duration READERS_TIMEOUT = Duration.ofSeconds(5);

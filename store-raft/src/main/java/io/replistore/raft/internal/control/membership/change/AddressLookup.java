@@ -1,5 +1,7 @@
 package io.replistore.raft.internal.control.membership.change;
 
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.threads.Tasks;
 import io.replistore.raft.Discovery;
 import io.replistore.raft.internal.common.context.MemberContext;
@@ -9,14 +11,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Polls the application's discovery for member addresses: often without a leader, rarely with one.
  */
 public final class AddressLookup {
-  private static final Logger log = LoggerFactory.getLogger(AddressLookup.class);
+  private static final Log log = Slf4jLog.of(AddressLookup.class);
   private static final Duration WITHOUT_LEADER = Duration.ofSeconds(5);
   private static final Duration WITH_LEADER = Duration.ofMinutes(1);
   private static final int ADDRESSES_MAX = 64;

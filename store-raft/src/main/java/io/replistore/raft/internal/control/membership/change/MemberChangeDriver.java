@@ -1,6 +1,8 @@
 package io.replistore.raft.internal.control.membership.change;
 
 import io.replistore.api.cluster.MemberId;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.time.Backoff;
 import io.replistore.core.internal.common.value.Outcome;
 import io.replistore.core.internal.store.command.Command;
@@ -38,8 +40,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Completes the pending membership change while this member is the leader. It compares the member
@@ -60,7 +60,7 @@ import org.slf4j.LoggerFactory;
  * configuration, and waits.
  */
 public final class MemberChangeDriver {
-  private static final Logger log = LoggerFactory.getLogger(MemberChangeDriver.class);
+  private static final Log log = Slf4jLog.of(MemberChangeDriver.class);
   private static final Duration PROPOSAL_TIMEOUT = Duration.ofSeconds(5);
   private static final int TRANSFERS_MAX = 3;
 

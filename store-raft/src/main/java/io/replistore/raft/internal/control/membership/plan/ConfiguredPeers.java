@@ -3,6 +3,8 @@ package io.replistore.raft.internal.control.membership.plan;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.store.members.ClusterVersion.Feature;
 import io.replistore.core.internal.store.members.MemberEntry;
 import io.replistore.core.internal.store.members.MemberTable;
@@ -19,8 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Handles configured {@code peers} that are not in the stored member table. They are logged if that
@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
  * <p>Runs on the control loop; any thread may read the alarm.
  */
 public final class ConfiguredPeers {
-  private static final Logger log = LoggerFactory.getLogger(ConfiguredPeers.class);
+  private static final Log log = Slf4jLog.of(ConfiguredPeers.class);
 
   /** The fewest voters that survive a failure. */
   private static final int TOLERANT = 3;

@@ -7,7 +7,9 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.LearnerNotReadyException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.Log;
 import io.replistore.core.internal.common.health.MemberState;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.util.Futures;
 import io.replistore.core.internal.store.members.MemberChange;
 import io.replistore.core.internal.store.members.MemberChange.AddLearner;
@@ -53,8 +55,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The only class that starts membership changes by itself. While this member is the leader, it asks
@@ -62,7 +62,7 @@ import org.slf4j.LoggerFactory;
  * change. Runs on the {@link ControlLoop}, unless noted otherwise.
  */
 public final class MembershipController {
-  private static final Logger log = LoggerFactory.getLogger(MembershipController.class);
+  private static final Log log = Slf4jLog.of(MembershipController.class);
 
   /** How many instances that want to join the leader tries to reach in each round. */
   private static final int SEARCHES_MAX = 8;

@@ -1,6 +1,8 @@
 package io.replistore.raft.internal.io.transport.call;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.raft.internal.io.transport.ConnectFailure;
 import io.replistore.raft.internal.io.transport.Connection;
 import io.replistore.raft.internal.io.transport.ConnectionListener;
@@ -13,8 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The calls over one connection, from the connection attempt to its close. Calls made before the
@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * from the table of pending calls. The table is empty after the close.
  */
 final class ClientConnection implements ConnectionListener {
-  private static final Logger log = LoggerFactory.getLogger(ClientConnection.class);
+  private static final Log log = Slf4jLog.of(ClientConnection.class);
 
   private static final int CALLS_MAX = 1 << 16;
 

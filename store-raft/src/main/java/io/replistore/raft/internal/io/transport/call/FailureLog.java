@@ -1,18 +1,18 @@
 package io.replistore.raft.internal.io.transport.call;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.time.LogThrottle;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Logs requests that have caused an exception. Limits the number of lines, because another member
  * may send any number of such requests.
  */
 final class FailureLog {
-  private static final Logger log = LoggerFactory.getLogger(FailureLog.class);
+  private static final Log log = Slf4jLog.of(FailureLog.class);
 
   private final LogThrottle throttle;
 

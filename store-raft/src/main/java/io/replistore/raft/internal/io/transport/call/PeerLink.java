@@ -1,6 +1,8 @@
 package io.replistore.raft.internal.io.transport.call;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.time.Backoff;
 import io.replistore.core.time.Ticker;
 import io.replistore.raft.internal.io.transport.ConnectFailure;
@@ -12,15 +14,13 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Sends calls to one other member, connecting on demand. After a failure it reconnects with
  * exponential backoff, unless that member has connected to us in the meantime.
  */
 final class PeerLink {
-  private static final Logger log = LoggerFactory.getLogger(PeerLink.class);
+  private static final Log log = Slf4jLog.of(PeerLink.class);
   private static final Duration RECONNECT_MIN = Duration.ofMillis(20);
   private static final Duration RECONNECT_MAX = Duration.ofSeconds(1);
 

@@ -1,6 +1,8 @@
 package io.replistore.raft.internal.io.transport.inprocess;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.util.DaemonThreadFactory;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -9,15 +11,13 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The single thread of a network in this process. It carries all frames and calls all listeners,
  * and exists as long as there is a member.
  */
 public final class EventLoop {
-  private static final Logger log = LoggerFactory.getLogger(EventLoop.class);
+  private static final Log log = Slf4jLog.of(EventLoop.class);
   private static final long END_SECONDS_MAX = 10;
 
   private final DaemonThreadFactory factory = DaemonThreadFactory.named("replistore-network");

@@ -1,6 +1,8 @@
 package io.replistore.raft.internal.io.transport.tcp;
 
 import io.replistore.api.cluster.PeerTraffic;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.util.HostPort;
 import io.replistore.raft.internal.io.transport.LocalMember;
 import io.replistore.raft.internal.io.transport.Network;
@@ -10,12 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Connects members over TCP. */
 public final class TcpNetwork implements Network {
-  private static final Logger log = LoggerFactory.getLogger(TcpNetwork.class);
+  private static final Log log = Slf4jLog.of(TcpNetwork.class);
 
   private final TcpLimits limits;
   private final Optional<Tls> tls;

@@ -1,6 +1,8 @@
 package io.replistore.raft.internal.io.transport.tcp;
 
 import io.replistore.api.error.MemoryExhaustedException;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.threads.DaemonThreads;
 import io.replistore.core.internal.common.time.Deadline;
 import io.replistore.core.internal.common.util.DaemonThreadFactory;
@@ -14,12 +16,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The daemon threads of one member's connections; all have exited when closing returns. */
 final class TcpThreads implements AutoCloseable {
-  private static final Logger log = LoggerFactory.getLogger(TcpThreads.class);
+  private static final Log log = Slf4jLog.of(TcpThreads.class);
   private static final int NAMES_MAX = 4;
   private static final int HANDSHAKES_MAX = 2;
   private static final long END_SECONDS_MAX = 10;
