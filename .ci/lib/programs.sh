@@ -52,7 +52,7 @@ newer_etcd_path() {
   ! "$etcd" --version >/dev/null 2>&1 || echo "$etcd"
 }
 
-# For the default job, which has a sample of the third-party programs.
+# For the jobs default and examples, which have a sample of the third-party programs.
 install_programs() {
   program 'a C compiler, for disks that fail' command -v cc
   program 'disks that are full or lose their power' \

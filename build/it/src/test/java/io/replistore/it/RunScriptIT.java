@@ -61,6 +61,18 @@ class RunScriptIT {
   }
 
   @Test
+  void run_testsThatTheDefaultJobOmits_runInTheirOwnJobs() throws Exception {
+    repository.write("core/src/test/ModelTest.java", "@NeedsManySeeds");
+    repository.write("store-examples/shop/pom.xml", "");
+    repository.write("store-examples/shop/src/test/ShopIT.java", "");
+
+    assertThat(repository.run(".ci/run")).doesNotContain("shop is done");
+    assertThat(repository.run(".ci/run seeds examples"))
+        .contains("seeds: core is done", "examples: store-examples/shop is done")
+        .endsWith("2 passed, 0 failed\nexit 0");
+  }
+
+  @Test
   void run_demoOfTheReadmeFails_fails() throws Exception {
     assertThat(repository.run(tests("[ $3 != demo ]") + ".ci/run"))
         .contains("default: readme-1 has FAILED")

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.replistore.api.cluster.Alarm;
 import io.replistore.api.cluster.MemberHealth;
 import io.replistore.api.cluster.MemberId;
-import io.replistore.core.NeedsProcesses;
+import io.replistore.core.NeedsManySeeds;
 import io.replistore.simulator.Internals;
 import io.replistore.simulator.Simulated;
 import io.replistore.simulator.SimulatedCluster;
@@ -22,7 +22,7 @@ import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 
 /** One sick member never stops a healthy majority, with default options. */
-@NeedsProcesses
+@NeedsManySeeds
 class SickMinorityTest {
   /** Longer than the outage that {@link ServiceCheck} tolerates. */
   private static final Duration PHASE = Duration.ofSeconds(12);

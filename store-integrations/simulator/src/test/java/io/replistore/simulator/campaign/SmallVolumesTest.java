@@ -1,6 +1,6 @@
 package io.replistore.simulator.campaign;
 
-import io.replistore.core.NeedsProcesses;
+import io.replistore.core.NeedsManySeeds;
 import io.replistore.simulator.Simulated;
 import io.replistore.simulator.Simulation;
 import java.util.List;
@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * Each incident of {@link SmallVolumes} by itself, on three voters and a learner with default
  * options.
  */
-@NeedsProcesses
+@NeedsManySeeds
 class SmallVolumesTest {
   @Simulated(seeds = 2)
   void overwrites_duringLeadershipTransfers_stopNoMember(Simulation simulation) {
