@@ -14,6 +14,7 @@ import io.replistore.api.watch.Watches;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.NeedsSockets;
 import io.replistore.core.internal.recipes.view.RangeView;
+import io.replistore.core.testing.TestStore;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -28,6 +29,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -256,6 +258,36 @@ class HttpTest {
       assertThat(served.get("/readyz").body()).contains("failed: STALLED: no progress");
       assertThat(served.get("/readyz?exclude=linearizable_read").statusCode()).isEqualTo(200);
       assertThat(served.get("/livez").statusCode()).isEqualTo(200);
+    }
+  }
+
+  @Test
+  void probes_recipeIsBlockedInAnOutage_omitItsCause() throws Exception {
+    try (TestStore test = TestStore.open();
+        Served served = Served.open(test.store(), options -> options)) {
+      Cluster cluster = test.store().cluster();
+      var _ =
+          test.store()
+              .coordination()
+              .election("planner")
+              .worker(_ -> {
+                throw new IllegalStateException("hunter2");
+              });
+      await()
+          .until(() -> {
+            test.clock().advance(Duration.ofSeconds(1));
+            return cluster.localHealth().reason().contains("hunter2");
+          });
+
+      test.loseQuorum();
+      await()
+          .until(() -> {
+            test.clock().advance(Duration.ofSeconds(1));
+            return !cluster.isReady();
+          });
+
+      assertThat(test.store().status().alarms()).contains(Alarm.RECIPE_BLOCKED);
+      assertThat(served.get("/readyz").body()).contains("NO_QUORUM").doesNotContain("hunter2");
     }
   }
 

@@ -50,7 +50,11 @@ public final class OrderService implements AutoCloseable {
   /** Whether this pod may get requests, and an update may continue; the body has the reason. */
   private void ready(HttpExchange exchange) throws IOException {
     LocalHealth health = store.cluster().localHealth();
-    answer(exchange, health.ready() ? OK : UNAVAILABLE, Bytes.utf8(health.reason()));
+    if (health.ready()) {
+      answer(exchange, OK); // The reason of a serving member can quote stored values.
+    } else {
+      answer(exchange, UNAVAILABLE, Bytes.utf8(health.reason()));
+    }
   }
 
   /** False after the member has stopped itself, as when its disk fails: a new start may help. */

@@ -178,7 +178,7 @@ final class RemoteCluster implements Cluster {
     String reason =
         Stream.of(
                 isAlarmed ? "it has the alarm " + critical.get() : local.reason(),
-                blockedRecipes.describe(),
+                blockedRecipes.describeFor(local),
                 String.join("; ", duties.alarms().values()))
             .filter(text -> !text.isEmpty())
             .collect(Collectors.joining("; "));

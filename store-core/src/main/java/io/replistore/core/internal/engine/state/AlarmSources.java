@@ -62,7 +62,7 @@ public final class AlarmSources {
     predecessor
         .get()
         .ifPresent(text -> texts.merge(Alarm.DATA_SET_ASIDE, text, (a, b) -> a + "; " + b));
-    texts.put(Alarm.RECIPE_BLOCKED, recipes.blocked().describe());
+    texts.put(Alarm.RECIPE_BLOCKED, recipes.blocked().describeFor(health));
     texts.put(Alarm.TOO_MANY_LEASES, leases.describe());
     Stream<String> added = alarms.stream().sorted().map(alarm -> texts.getOrDefault(alarm, ""));
     String reason =

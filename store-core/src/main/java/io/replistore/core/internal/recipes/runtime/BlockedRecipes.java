@@ -7,6 +7,7 @@ import io.replistore.api.error.PartitionCountMismatchException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.internal.Log;
+import io.replistore.api.internal.MemberStates;
 import io.replistore.api.internal.MessageText;
 import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.time.LogThrottle;
@@ -64,6 +65,14 @@ public final class BlockedRecipes {
     int named = Math.min(all.size(), NAMED_MAX);
     return String.join("; ", all.subList(0, named))
         + (all.size() > named ? "; " + (all.size() - named) + " more recipes are blocked" : "");
+  }
+
+  /**
+   * What to add to the reason of {@code health}. The causes may quote stored values, and the reason
+   * of an instance that does not serve reaches anyone, through probes and the errors of requests.
+   */
+  public String describeFor(LocalHealth health) {
+    return health.state().equals(MemberStates.SERVING) ? describe() : "";
   }
 
   /** As {@link #describe}, without keys, and without the causes, which may quote stored values. */
