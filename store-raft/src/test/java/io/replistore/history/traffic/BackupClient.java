@@ -10,7 +10,6 @@ import io.replistore.api.Result;
 import io.replistore.api.Revision;
 import io.replistore.api.Term;
 import io.replistore.api.backup.BackupHeader;
-import io.replistore.api.backup.RestoreOptions;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.RangeOptions;
 import io.replistore.api.kv.RangeResult;
@@ -92,7 +91,7 @@ final class BackupClient extends Client {
   private RangeResult restored(Endpoint endpoint, Header made) {
     try (ReplicatedStore store =
         InMemoryStore.restore(
-            read(), RestoreOptions::everything, o -> o.ticker(new ManualTicker()))) {
+            read(), o -> o.everything().sequenceJump(0), o -> o.ticker(new ManualTicker()))) {
       assertThat(store.status().revision().value())
           .as("the revision of the restored store")
           .isGreaterThan(traffic().recorder().newestRevision());
