@@ -31,6 +31,11 @@ public final class Internals {
     cluster.injectFaults(duration, injector, kinds);
   }
 
+  /** Lets the invariants distinguish clusters that have the same names. */
+  public static void setTenant(Simulation simulation, String process, String tenant) {
+    simulation.world().setTenant(process, tenant);
+  }
+
   /** Lets the monotonic clocks of processes that start from now on run at different rates. */
   public static void driftClocks(Simulation simulation) {
     simulation.world().driftClocks();

@@ -36,6 +36,7 @@ public final class World {
   private final Map<String, Drive> drives = new LinkedHashMap<>();
   private final Set<String> removals = new HashSet<>();
   private final Map<String, SyncLedger> syncs = new HashMap<>();
+  private final Map<String, String> tenants = new HashMap<>();
   private BiConsumer<String, String> lifecycleListener = (process, transition) -> {};
   private boolean checksInvariants;
   private boolean excusesOnlyDamagedDisks;
@@ -156,9 +157,15 @@ public final class World {
     return removals;
   }
 
-  /** What the members of the cluster with this name have synced. */
+  /** Keeps the member in {@code process} apart from other tenants' clusters of the same name. */
+  public void setTenant(String process, String tenant) {
+    tenants.put(process, tenant);
+  }
+
+  /** What the members of the caller's cluster, which has this name, have synced. */
   SyncLedger syncs(String cluster) {
-    return syncs.computeIfAbsent(cluster, absent -> new SyncLedger());
+    String tenant = tenants.getOrDefault(scheduler.caller().group().name(), "");
+    return syncs.computeIfAbsent(tenant + "/" + cluster, absent -> new SyncLedger());
   }
 
   /** Sets what receives each life cycle transition, after the name of its process. */

@@ -210,7 +210,10 @@ final class Deployment {
   private Stream<String> peersOf(String founder) {
     boolean isLast =
         founders.size() > 1 && names().filter(founders::contains).allMatch(founder::equals);
-    return Stream.concat(founders.stream(), isLast ? names() : addedPeers.stream()).distinct();
+    // An operator who edits the list also drops the retired members.
+    return isLast || !addedPeers.isEmpty()
+        ? names().filter(one -> isLast || founders.contains(one) || addedPeers.contains(one))
+        : founders.stream();
   }
 
   private Stream<String> names() {

@@ -162,11 +162,18 @@ final class MemberChanges {
 
   /** One member or all of them restart at new addresses, as pods do. */
   void move() {
+    move(drawMoving(), () -> {});
+  }
+
+  List<SimulatedMember> drawMoving() {
+    return dice.oneIn(4) ? cluster.members() : dice.some(cluster.members(), 1);
+  }
+
+  void move(List<SimulatedMember> moving, Runnable whileDown) {
     dice.sleepUpTo(3_000);
-    List<SimulatedMember> moving =
-        dice.oneIn(4) ? cluster.members() : dice.some(cluster.members(), 1);
     operator.shutDown(moving);
     moving.forEach(deployment::move);
+    whileDown.run();
     moving.forEach(SimulatedMember::restart);
     var _ =
         operator.await(

@@ -267,8 +267,14 @@ class MixedCampaignTest {
               dice.sleepUpTo(2_000);
             }
           });
-    } else if (choice < 6) {
-      operator.duringFaults(FAULTS, changes::move);
+    } else if (choice < 6 || choice == 15) {
+      if (cluster.members().size() > 1 && !dice.oneIn(4)) {
+        new SecondCluster(
+                operator, changes.drawMoving(), dice.pick(List.of(SecondCluster.Arrival.values())))
+            .takeOverAddress(changes, FAULTS);
+      } else {
+        operator.duringFaults(FAULTS, changes::move);
+      }
     } else if (choice < 7 && cluster.members().size() > 1) {
       mishaps.cloneVolume();
     } else if (choice < 10 && isRedundant) {
