@@ -40,7 +40,7 @@ class PackagedServiceIT {
           assertThat(new ProcessBuilder(extract).inheritIO().start().waitFor()).isZero();
           String libraries = directory.resolve("modules/lib").toString();
           yield List.of(
-              "--enable-native-access=rocksdbjni",
+              "--enable-native-access=rocksdbjni,io.replistore.raft",
               "-p",
               jar("service.jar.alone") + File.pathSeparator + libraries,
               "--add-modules",

@@ -4,7 +4,8 @@ import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.replistore.core.internal.store.storage.rocksdb.NativeLibrary;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
@@ -14,6 +15,7 @@ import java.net.URLDecoder;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -22,6 +24,8 @@ import java.util.concurrent.atomic.AtomicInteger;
  * as they do. But it belongs to one descriptor, so it survives when the process closes another one.
  */
 final class DescriptorLock implements AutoCloseable {
+  private static final Log log = Slf4jLog.of(DescriptorLock.class);
+
   /** The constants and the calling convention below hold for these, with glibc and with musl. */
   private static final Set<String> ARCHITECTURES = Set.of("amd64", "aarch64");
 
@@ -36,18 +40,10 @@ final class DescriptorLock implements AutoCloseable {
 
   private final AtomicInteger descriptor = new AtomicInteger(NONE);
 
-  /** Whether the platform lacks these locks, or the JVM would warn about or deny a native call. */
+  /** Whether the platform lacks these locks. */
   static boolean isUnavailable() {
-    if (!"Linux".equals(System.getProperty("os.name"))
-        || !ARCHITECTURES.contains(System.getProperty("os.arch", ""))) {
-      return true;
-    }
-    Module module = DescriptorLock.class.getModule();
-    if (!module.isNativeAccessEnabled()) {
-      // Once the JVM has warned about RocksDB, it grants access to the whole class path.
-      NativeLibrary.load();
-    }
-    return !module.isNativeAccessEnabled();
+    return !"Linux".equals(System.getProperty("os.name"))
+        || !ARCHITECTURES.contains(System.getProperty("os.arch", ""));
   }
 
   /**
@@ -65,6 +61,13 @@ final class DescriptorLock implements AutoCloseable {
       return descriptor.get() != NONE && set(descriptor.get(), F_WRLCK, start);
     } catch (UnsupportedOperationException e) {
       return false; // This JVM cannot call the C library.
+    } catch (IllegalCallerException e) {
+      log.warn(
+          "the JVM denies native access, so reading this file releases the directory's lock; add"
+              + " --enable-native-access={} file={}",
+          Objects.requireNonNullElse(getClass().getModule().getName(), "ALL-UNNAMED"),
+          file);
+      return false;
     }
   }
 
@@ -100,7 +103,7 @@ final class DescriptorLock implements AutoCloseable {
    * functions. Their arguments are passed in registers, and {@code open} and {@code fcntl} are
    * variadic from the third.
    */
-  @SuppressWarnings("restricted") // See isUnavailable.
+  @SuppressWarnings("restricted") // The JVM names the flag in its warning.
   private static int call(String name, long first, long second, long third) {
     Linker linker = Linker.nativeLinker();
     MemorySegment function =
