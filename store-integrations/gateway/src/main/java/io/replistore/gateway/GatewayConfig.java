@@ -304,7 +304,8 @@ public final class GatewayConfig {
     /**
      * Trusts the network: allows listening on non-loopback addresses without TLS, and admits
      * clients there that have no certificate. Unless authentication is enabled, any host that
-     * reaches the port can then read and write everything.
+     * reaches the port can then read and write everything. If some non-loopback addresses accept
+     * plaintext, only those are trusted.
      */
     public Builder allowPlaintextOutsideLoopback() {
       plaintextAllowed = true;

@@ -11,7 +11,8 @@ import javax.net.ssl.SSLContext;
  *     is called when the gateway opens, where a failure is thrown, and for each new connection, so
  *     it should return the same instance until something changes
  * @param needsClientCertificate whether clients without a certificate are rejected; if not, they
- *     need a login, except at a loopback address
+ *     need a login, except at a loopback address, and so do clients with a certificate from one of
+ *     the JVM's default CAs
  */
 public record GatewayTls(Supplier<SSLContext> contexts, boolean needsClientCertificate) {
   /** Validates the configuration. */

@@ -25,6 +25,7 @@ import io.replistore.raft.RaftStore;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.core.LoopbackPorts;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -102,16 +103,20 @@ class BeyondLoopbackTest {
     return responses;
   }
 
-  /** The whole response to a request without a certificate. */
-  private String http(String method, String path, String body) throws Exception {
+  private static KeyStore ca() throws Exception {
     KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
     trusted.load(null, null);
     try (InputStream ca = Files.newInputStream(TestTls.file("ca.pem"))) {
       trusted.setCertificateEntry(
           "ca", CertificateFactory.getInstance("X.509").generateCertificate(ca));
     }
+    return trusted;
+  }
+
+  /** The whole response to a request without a certificate. */
+  private String http(String method, String path, String body) throws Exception {
     TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-    trust.init(trusted);
+    trust.init(ca());
     SSLContext tls = SSLContext.getInstance("TLS");
     tls.init(null, trust.getTrustManagers(), null);
     try (Socket socket = tls.getSocketFactory().createSocket(outside, port)) {
@@ -159,6 +164,40 @@ class BeyondLoopbackTest {
     open(o -> o);
 
     Login.anonymous(channel(outside, true)).put("k");
+  }
+
+  @Test
+  void certificateFromADefaultCa_isAdmittedOnlyIfCertificatesAreRequired(@TempDir Path directory)
+      throws Exception {
+    Path defaults = directory.resolve("cacerts");
+    try (OutputStream out = Files.newOutputStream(defaults)) {
+      ca().store(out, "changeit".toCharArray());
+    }
+    System.setProperty("javax.net.ssl.trustStore", defaults.toString());
+    System.setProperty("javax.net.ssl.trustStorePassword", "changeit");
+    closer.add(() -> System.clearProperty("javax.net.ssl.trustStore"));
+    closer.add(() -> System.clearProperty("javax.net.ssl.trustStorePassword"));
+
+    open(o -> o);
+    assertThatThrownBy(() -> Login.anonymous(channel(outside, true)).put("k"))
+        .hasMessageContaining(REJECTED);
+
+    open(o -> o.tls(new GatewayTls(TestTls.config()::sslContext, true)));
+    Login.anonymous(channel(outside, true)).put("k");
+  }
+
+  @Test
+  void plaintextAddress_doesNotOpenTheOneWithTls() throws Exception {
+    int plaintext = LoopbackPorts.free();
+    open(o -> o.allowPlaintextOutsideLoopback().listenPlaintext("0.0.0.0:" + plaintext));
+    ManagedChannel trusted =
+        NettyChannelBuilder.forAddress(new InetSocketAddress(outside, plaintext))
+            .usePlaintext()
+            .build();
+    closer.add(trusted::shutdownNow);
+
+    Login.anonymous(trusted).put("k");
+    assertThatThrownBy(() -> stranger().put("k")).hasMessageContaining(REJECTED);
   }
 
   @Test

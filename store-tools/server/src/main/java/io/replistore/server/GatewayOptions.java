@@ -50,7 +50,7 @@ final class GatewayOptions {
             .auth(auth())
             .limits(limits());
     if (listen.stream().anyMatch(url -> !Urls.isEncrypted(url) && !Urls.isLoopback(url))) {
-      builder.allowPlaintextOutsideLoopback(); // Such a URL says that the network is trusted.
+      builder.allowPlaintextOutsideLoopback(); // Such a URL says that its network is trusted.
     }
     Stream.of("watch-progress-notify-interval", "experimental-watch-progress-notify-interval")
         .map(name -> Durations.parse(name, flags.text(name, "0")))

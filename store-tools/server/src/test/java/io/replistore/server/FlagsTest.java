@@ -419,14 +419,14 @@ class FlagsTest {
           https://10.0.0.1:2379,http://10.0.0.1:2378  | true
           http://0.0.0.0:2379                         | true
           """)
-  void clients_onlyAnHttpUrlBeyondLoopbackAdmitsAnyone(String urls, boolean admitsAnyone) {
+  void clients_onlyAnHttpUrlBeyondLoopbackAllowsPlaintext(String urls, boolean isAllowed) {
     Flags flags =
         flags(
             "--auto-tls",
             "--listen-client-urls=" + urls,
             "--listen-metrics-urls=http://0.0.0.0:2381");
 
-    assertThat(new GatewayOptions(flags).config().isPlaintextAllowed()).isEqualTo(admitsAnyone);
+    assertThat(new GatewayOptions(flags).config().isPlaintextAllowed()).isEqualTo(isAllowed);
   }
 
   @Test

@@ -1,6 +1,5 @@
 package io.replistore.gateway.port;
 
-import java.net.SocketAddress;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.error.AddressInUseException;
 import io.replistore.api.internal.MonitoringExtensions;
@@ -36,7 +35,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** An open gateway: serves a {@link GatewayCore} on its ports, over gRPC and HTTP. */
@@ -126,7 +124,11 @@ public final class GatewayServer implements AutoCloseable {
     builder.addStreamTracerFactory(traffic);
     builder.protocolNegotiator(
         new PortNegotiator(
-            new Protocols(http, GrpcUploads.installer(core.calls, uploads), accounts(limits)),
+            new Protocols(
+                http,
+                GrpcUploads.installer(core.calls, uploads),
+                new Admission(config, listeners),
+                accounts(limits)),
             config
                 .tls()
                 .map(tls ->
@@ -157,18 +159,11 @@ public final class GatewayServer implements AutoCloseable {
     }
   }
 
-  private Function<SocketAddress, ConnectionResources> accounts(GatewayLimits limits) {
+  private static ConnectionResources.Factory accounts(GatewayLimits limits) {
     // gRPC uploads are in direct memory, whose limit may be below the heap size.
     long pending = Math.min(limits.pendingBytesMax(), PlatformDependent.maxDirectMemory() / 2);
-    ConnectionResources.Factory connections =
-        ConnectionResources.sharing(
-            Math.max(pending, LARGEST_REQUESTS * limits.requestBytesMax()), limits.watchBytesMax());
-    // The local address decides: a sidecar proxy forwards other hosts from a loopback address.
-    return local -> connections.open(config.isPlaintextAllowed() || isLoopback(local));
-  }
-
-  private static boolean isLoopback(SocketAddress address) {
-    return address instanceof InetSocketAddress inet && inet.getAddress().isLoopbackAddress();
+    return ConnectionResources.sharing(
+        Math.max(pending, LARGEST_REQUESTS * limits.requestBytesMax()), limits.watchBytesMax());
   }
 
   private NettyServerBuilder builder(GatewayLimits limits) {

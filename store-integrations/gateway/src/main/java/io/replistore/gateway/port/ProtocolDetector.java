@@ -7,6 +7,7 @@ import io.replistore.api.internal.Log;
 import io.replistore.gateway.log.Slf4jLog;
 import io.replistore.gateway.rpc.GrpcCallers;
 import io.replistore.gateway.rpc.GrpcStream;
+import io.replistore.gateway.service.CallerFactory;
 import io.replistore.gateway.service.flow.ConnectionResources;
 import io.replistore.gateway.shaded.grpc.Attributes;
 import io.replistore.gateway.shaded.grpc.Grpc;
@@ -108,7 +109,9 @@ final class ProtocolDetector extends ChannelInboundHandlerAdapter {
         ByteBufUtil.equals(read, read.readerIndex(), Unpooled.wrappedBuffer(PREFACE), 0, length);
     SocketAddress local = context.channel().localAddress();
     boolean takesCalls = ListenEndpoint.of(listeners, local).takesCalls();
-    ConnectionResources connection = protocols.connections().apply(local);
+    boolean isAdmitted =
+        protocols.admission().admits(local, CallerFactory.certificates(session(context)));
+    ConnectionResources connection = protocols.connections().open(isAdmitted);
     if (!isPreface) {
       transfer(
           context, connection, protocols.http().handlers(session(context), takesCalls, connection));

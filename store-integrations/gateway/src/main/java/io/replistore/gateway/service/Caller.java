@@ -75,7 +75,7 @@ public record Caller(
 
   /** Whether only a login can admit the client, so that it is rejected without authentication. */
   boolean needsLogin() {
-    return certificates.isEmpty() && !connection.admitsAnyone();
+    return !connection.isAdmitted();
   }
 
   public Permit permit() {

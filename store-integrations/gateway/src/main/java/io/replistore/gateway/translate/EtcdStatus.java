@@ -69,9 +69,9 @@ public enum EtcdStatus {
   CREDENTIALS_NEEDED(
       Status.PERMISSION_DENIED,
       "etcdserver: permission denied: beyond loopback, a client needs a certificate or a login, but"
-          + " authentication is not on; present a certificate, enable authentication through a"
-          + " loopback address of the gateway, or admit everyone with allowPlaintextOutsideLoopback"
-          + " (store-server: an http:// URL beyond loopback in --listen-client-urls)"),
+          + " authentication is not on; make the gateway require client certificates (store-server:"
+          + " --trusted-ca-file), enable authentication through a loopback address, or admit everyone"
+          + " with allowPlaintextOutsideLoopback (store-server: list this address with http:// too)"),
   /** There is no such member. */
   MEMBER_NOT_FOUND(Status.NOT_FOUND, "etcdserver: member not found"),
   /** A peer URL is invalid. */

@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /**
  * What one client connection holds.
  *
- * @param admitsAnyone whether its client needs no certificate while authentication is disabled
+ * @param isAdmitted whether its client needs no login while authentication is disabled
  * @param requests memory for small requests, from their first byte until their response
  * @param uploads the same for large requests, which wait for it
  * @param backlog memory for what has arrived of the waiting requests
@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * @param readsStopNotice whether its probes have asked to be notified before the gateway stops
  */
 public record ConnectionResources(
-    boolean admitsAnyone,
+    boolean isAdmitted,
     ClientMemory.Account requests,
     UploadQueue.Lane uploads,
     ClientMemory.Account backlog,
@@ -24,7 +24,7 @@ public record ConnectionResources(
     AtomicBoolean readsStopNotice) {
   /** Creates the resources of new connections. */
   public interface Factory {
-    ConnectionResources open(boolean admitsAnyone);
+    ConnectionResources open(boolean isAdmitted);
   }
 
   /** Returns a factory of connections that share budgets of these sizes. */
@@ -39,9 +39,9 @@ public record ConnectionResources(
             "watchBytesMax",
             watchBytesMax,
             "cancel unused watches, streams and lock requests, or give the server more heap");
-    return admitsAnyone ->
+    return isAdmitted ->
         new ConnectionResources(
-            admitsAnyone,
+            isAdmitted,
             requests.account(),
             uploads.lane(),
             requests.backlog(),
