@@ -110,7 +110,8 @@ public final class RaftRecovery {
    * acknowledged.
    *
    * <p>The new cluster starts with the member in {@code config} alone. The other members rejoin
-   * under their names when they are opened with empty directories.
+   * under their names when they are opened with empty directories, if their {@code peers}, {@code
+   * join} or discovery has its address.
    *
    * <p>Another member counts as lost only if it responds without data or as damaged, or nothing
    * listens at its address. See also {@link RaftStoreConfig.Builder#forceNewCluster}.

@@ -551,9 +551,10 @@ public final class RaftStoreConfig {
      * <p>All of them must be running for the bootstrap, because a missing one may have the data of
      * an existing cluster. The names are only used at bootstrap. After that, the cluster itself
      * stores its membership, including all changes through {@link
-     * io.replistore.api.cluster.Membership}, and the list need not be updated. Its addresses are
-     * still tried if a member is unreachable at its last known address, so members find each other
-     * even if all of them have moved.
+     * io.replistore.api.cluster.Membership}, but keep a running member in the list: a member that
+     * has lost its data rejoins only a cluster that responds at a configured address. The addresses
+     * are also tried if a member is unreachable at its last known address, so members find each
+     * other even if all of them have moved.
      *
      * <p>The exception is a cluster with fewer than three voters, such as an instance that has run
      * alone: it adds the listed peers when they start with this option and an empty directory.
