@@ -90,8 +90,9 @@ public interface Maintenance {
    * {@code target}, which makes the newest backup easiest to find.
    *
    * <p>Call it right after opening: a member without data then bootstraps no empty cluster while
-   * {@code target} has a backup with the cluster's name, or cannot be listed. A sole member on
-   * loopback has already bootstrapped by then.
+   * {@code target} has a backup with the cluster's name, or cannot be listed. It leaves 2 s for
+   * this call, except on loopback: a sole member has already bootstrapped, and one of several does
+   * so as soon as a request on any of them needs a leader.
    *
    * <p>Each backup is verified by reading it back. Only then are older ones deleted according to
    * the retention policy, so the last good backup is never deleted. If a backup fails or is late,

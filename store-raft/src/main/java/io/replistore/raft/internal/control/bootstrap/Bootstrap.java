@@ -7,6 +7,7 @@ import io.replistore.core.time.Ticker;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.context.Retries;
+import io.replistore.raft.internal.common.identity.BaseIds;
 import io.replistore.raft.internal.common.lifecycle.Lifecycle;
 import io.replistore.raft.internal.common.lifecycle.Lifecycle.Event;
 import io.replistore.raft.internal.common.lifecycle.Lifecycle.State;
@@ -108,7 +109,8 @@ public final class Bootstrap {
     Attempt(long restored) {
       base = restored;
       Seed unrestored = settings.hasBackupTarget() ? Seed.PENDING : Seed.EMPTY;
-      seed = restored == 0 ? unrestored : Seed.RESTORED;
+      Seed bound = BaseIds.isChosenByOperator(restored) ? Seed.RESTORED : Seed.ADOPTED;
+      seed = restored == 0 ? unrestored : bound;
     }
 
     /** A result is final, because the other initial members may bootstrap on the strength of it. */
@@ -182,7 +184,10 @@ public final class Bootstrap {
   /** Until the next time at which the policy may decide differently on the same evidence. */
   private Duration pauseAfter(long now) {
     LongStream waits =
-        Stream.of(settings.listening().period(), BootstrapPolicy.WAIT_MIN)
+        Stream.of(
+                settings.listening().shortest(),
+                settings.listening().period(),
+                BootstrapPolicy.WAIT_MIN)
             .mapToLong(wait -> attempt.beganNanos + wait.toNanos());
     return Duration.ofNanos(
         LongStream.concat(waits, LongStream.of(attempt.neededNanos))
@@ -275,7 +280,7 @@ public final class Bootstrap {
     if (lifecycle.fire(start.isBootstrap() ? Event.BOOTSTRAP : Event.JOIN)) {
       node.start(start);
       // A staged backup is now either this member's data or discarded.
-      reset(attempt.seed == Seed.RESTORED || start.usesStagedBackup() ? attempt.base : 0);
+      reset(attempt.seed.isBound() || start.usesStagedBackup() ? attempt.base : 0);
     }
   }
 

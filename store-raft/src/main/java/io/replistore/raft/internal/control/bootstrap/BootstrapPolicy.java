@@ -79,8 +79,15 @@ public final class BootstrapPolicy {
     PENDING,
     /** A backup from that target, which is discarded if a cluster turns up. */
     STAGED,
+    /** A staged backup that became this member's data before it withdrew or restarted. */
+    ADOPTED,
     /** A backup that the operator restored, which is an explicit request for a new cluster. */
-    RESTORED
+    RESTORED;
+
+    /** Whether a backup is already this member's data, and cannot be discarded. */
+    boolean isBound() {
+      return this == ADOPTED || this == RESTORED;
+    }
   }
 
   /**
@@ -192,18 +199,17 @@ public final class BootstrapPolicy {
     return state == READY || state == PREPARING || state == WAITING || state == NOT_RESTORED;
   }
 
-  /** Whether the other initial members must not count on this one yet. */
+  /**
+   * Whether the other initial members must not count on this one yet. Only a former leader may have
+   * backups, so the others wait with it. Members that start from a backup do not wait with an empty
+   * one: they create no empty cluster, and it joins theirs.
+   */
   static boolean isPreparing(Observation now) {
     return forbidden(now.rule()).isEmpty()
-        && (now.seed() == Seed.PENDING || searching(now).isPresent() || holdsOthersBack(now));
-  }
-
-  /**
-   * Only a former leader may have backups, so the others wait with it. Members that start from a
-   * backup do not: they create no empty cluster, and this member joins theirs.
-   */
-  private static boolean holdsOthersBack(Observation now) {
-    return now.ownBackups().isPresent() && founders(now, OTHER_BACKUP::equals).isEmpty();
+        && (now.seed() != Seed.EMPTY || founders(now, OTHER_BACKUP::equals).isEmpty())
+        && (now.seed() == Seed.PENDING
+            || searching(now).isPresent()
+            || now.ownBackups().isPresent());
   }
 
   /** Backups can be compared only after this member has read its own. */
@@ -251,7 +257,7 @@ public final class BootstrapPolicy {
             && missing.equals(founders(now, state -> state == UNKNOWN || state == UNREACHABLE));
     return switch (now.seed()) {
       case RESTORED -> ": start them, after restoring the same backup on any that has no data";
-      case STAGED -> ", which may have newer data than the backup" + start;
+      case STAGED, ADOPTED -> ", which may have newer data than the backup" + start;
       case EMPTY, PENDING ->
           mayBeNew
               ? start
@@ -262,12 +268,12 @@ public final class BootstrapPolicy {
 
   /** The list of problems takes a member without data for one that may have lost it. */
   private static String ownState(Observation now) {
-    return now.seed() == Seed.RESTORED
+    return now.seed().isBound()
         ? "this member was restored from a backup"
         : HealthReasons.NO_OWN_DATA;
   }
 
-  /** A staged backup does not count: no operator has decided that the missing members are lost. */
+  /** {@code restoreFrom} does not count: no operator has decided that the others are lost. */
   private static boolean isMajorityRestored(Observation now, List<String> missing) {
     int all = now.peers().founders().size() + 1;
     return now.seed() == Seed.RESTORED
@@ -290,7 +296,7 @@ public final class BootstrapPolicy {
 
   /** Why an existing cluster may still turn up; empty if the search is over. */
   private static Optional<String> searching(Observation now) {
-    if (now.seed() != Seed.RESTORED) {
+    if (!now.seed().isBound()) {
       if (now.peers().isDiscoveryPending()
           && !now.needsLeader()
           && !now.hasWaited(DISCOVERY_WAIT)) {

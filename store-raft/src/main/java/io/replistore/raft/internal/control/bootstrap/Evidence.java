@@ -22,7 +22,10 @@ record Evidence(
   /** Stands for the sender of a request that carries no member name. */
   private static final String UNNAMED = "another instance";
 
-  /** {@code needsLeader} is about this member's own requests. */
+  /**
+   * {@code needsLeader} is about this member's own requests. Those of the other initial members
+   * leave it the same time to be contacted, and its application to schedule backups.
+   */
   Observation after(Duration waited, boolean needsLeader, Optional<String> ownBackups) {
     // Read first: a result that arrives in between must not look like one without addresses.
     boolean isPending = settings.probesDiscovered() && !members.addresses().hasDiscovered();
@@ -40,7 +43,9 @@ record Evidence(
         new BootstrapPolicy.Peers(founders, callers, discovered, isPending),
         waited,
         settings.listening().period(),
-        needsLeader || settings.founders().stream().anyMatch(id -> responses(id).needsLeader()),
+        needsLeader
+            || (waited.compareTo(settings.listening().shortest()) >= 0
+                && settings.founders().stream().anyMatch(id -> responses(id).needsLeader())),
         ownBackups);
   }
 
@@ -75,6 +80,6 @@ record Evidence(
   }
 
   private BootstrapReport report(Responses peer) {
-    return BootstrapReport.of(peer, base, seed == Seed.RESTORED);
+    return BootstrapReport.of(peer, base, seed.isBound());
   }
 }

@@ -29,7 +29,11 @@ public final class OwnBackups {
 
   static final Duration RETRY = Duration.ofSeconds(2);
 
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
   private static final String LISTING = "is listing the target of its scheduled backups";
+  private static final String UNREADABLE =
+      "cannot list the target of its scheduled backups, which may hold this cluster's data: make the target readable; ";
 
   private final String cluster;
   private final Supplier<List<BackupTarget>> targets;
@@ -43,7 +47,8 @@ public final class OwnBackups {
   private String finding = LISTING;
   private long dueNanos;
 
-  private record Listing(List<BackupTarget> targets, Future<Optional<String>> finding) {}
+  private record Listing(
+      List<BackupTarget> targets, Future<Optional<String>> finding, long beganNanos) {}
 
   /** {@code threads} list the targets, which may hang. */
   OwnBackups(
@@ -82,7 +87,7 @@ public final class OwnBackups {
         return Optional.empty();
       }
       if (listing == null && ticker.nanos() - dueNanos >= 0) {
-        listing = new Listing(open, threads.submit(() -> search(open)));
+        listing = new Listing(open, threads.submit(() -> search(open)), ticker.nanos());
       }
       if (listing == null || !isClear(listing, patience)) {
         return Optional.of(finding);
@@ -95,15 +100,18 @@ public final class OwnBackups {
     try {
       found = running.finding().get(patience.toNanos(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException _) {
-      return false;
+      if (ticker.nanos() - running.beganNanos() < TIMEOUT.toNanos()) {
+        return false;
+      }
+      running.finding().cancel(true);
+      found = Optional.of(UNREADABLE + "no response within " + TIMEOUT.toSeconds() + " s");
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return false;
     } catch (ExecutionException e) {
       found =
           Optional.of(
-              "cannot list the target of its scheduled backups, which may hold this cluster's data: make the target readable; "
-                  + StoreException.describe(e.getCause() == null ? e : e.getCause()));
+              UNREADABLE + StoreException.describe(e.getCause() == null ? e : e.getCause()));
     }
     listing = null;
     finding = found.orElse(LISTING);

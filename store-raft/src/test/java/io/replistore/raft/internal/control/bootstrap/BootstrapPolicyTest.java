@@ -126,6 +126,23 @@ class BootstrapPolicyTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"OTHER_BACKUP OTHER_BACKUP, false", "READY READY, true"})
+  void emptyMember_discoversRestoredInstances_holdsBackOnlyAnEmptyCluster(
+      String founders, boolean isPreparing) {
+    Peers peers =
+        new Peers(
+            peers("founder", founders),
+            Map.of(),
+            peers("address", "OTHER_BACKUP OTHER_BACKUP"),
+            false);
+    Observation observation =
+        new Observation(Rule.ALL, Seed.EMPTY, peers, LISTENING, LISTENING, false, Optional.empty());
+
+    assertThat(BootstrapPolicy.isPreparing(observation)).isEqualTo(isPreparing);
+    assertThat(BootstrapPolicy.decide(observation).action()).isEqualTo(Action.WAIT);
+  }
+
+  @ParameterizedTest
   @CsvSource({
     "ALL, EMPTY, UNREACHABLE, true",
     "ALL, PENDING, UNKNOWN, true",

@@ -7,6 +7,7 @@ import io.replistore.core.internal.store.members.ClusterVersion;
 import io.replistore.core.internal.store.members.Incarnation;
 import io.replistore.core.time.ManualTicker;
 import io.replistore.raft.internal.common.context.Members;
+import io.replistore.raft.internal.common.identity.BaseIds;
 import io.replistore.raft.internal.common.wire.ClusterId;
 import io.replistore.raft.internal.common.wire.MessageHeader;
 import io.replistore.raft.internal.control.bootstrap.BootstrapPolicy.Rule;
@@ -28,6 +29,8 @@ class BootstrapTest {
   private static final MessageHeader NEW = new MessageHeader(new ClusterId(5, false), false, 0, 0);
   private static final MessageHeader BOOTSTRAPPED =
       new MessageHeader(new ClusterId(5, true), true, 1, 0);
+  private static final MessageHeader NEEDS_LEADER =
+      new MessageHeader(ClusterId.NONE, false, 0, 0, ClusterVersion.CURRENT, true, true, false);
   private static final MessageHeader WAITING =
       new MessageHeader(new ClusterId(0, false), false, 77, 0);
 
@@ -139,10 +142,22 @@ class BootstrapTest {
   }
 
   @Test
-  void onHeader_peerNeedsALeader_endsTheListening() {
-    MessageHeader sent =
-        new MessageHeader(ClusterId.NONE, false, 0, 0, ClusterVersion.CURRENT, true, true, false);
-    allAreNew(LONG_LISTENING).onHeader(B, MessageHeader.of(sent.before(new byte[0])));
+  void onHeader_peerNeedsALeader_endsTheListeningAfterItsShortestTime() {
+    EmptyMember bootstrap = allAreNew(LONG_LISTENING);
+    ticker.advance(Duration.ofMillis(1));
+    bootstrap.onHeader(B, MessageHeader.of(NEEDS_LEADER.before(new byte[0])));
+    ticker.advance(Duration.ofMillis(1_998));
+    assertThat(decisions).as("the application may still schedule its backups").isEmpty();
+    assertThat(bootstrap.header().isPreparing()).isTrue();
+
+    ticker.advance(Duration.ofMillis(1));
+    assertThat(decisions).containsExactly(Incarnation.FIRST);
+  }
+
+  @Test
+  void onHeader_peerNeedsALeaderOnLocalhost_bootstrapsAtOnce() {
+    allAreNew(new Listening(BootstrapPolicy.LISTENING_MIN, Duration.ZERO))
+        .onHeader(B, NEEDS_LEADER);
     assertThat(decisions).containsExactly(Incarnation.FIRST);
   }
 
@@ -304,6 +319,21 @@ class BootstrapTest {
 
     assertThat(node.withdrawals).isOne();
     assertThat(decisions).containsExactly(Incarnation.FIRST, Incarnation.FIRST);
+  }
+
+  @Test
+  void restoredAutomatically_restartsBeforeTheFirstEntry_waitsForAllInitialMembers() {
+    long base = BaseIds.automatic(9);
+    MessageHeader restored = new MessageHeader(new ClusterId(6, false), false, 0, base);
+    EmptyMember bootstrap = bootstrap(Rule.ALL, base);
+    bootstrap.onHeader(B, restored);
+    miss(bootstrap, C);
+    ticker.advance(Duration.ofMinutes(1));
+    assertThat(decisions).isEmpty();
+    assertThat(bootstrap.reason()).get().asString().contains("[c]", "may have newer data");
+
+    bootstrap.onHeader(C, restored);
+    assertThat(decisions).containsExactly(Incarnation.FIRST);
   }
 
   @Test

@@ -91,6 +91,20 @@ class OwnBackupsTest {
     assertThat(obstacle()).isEmpty();
   }
 
+  @Test
+  void hangingTarget_isListedAgain() {
+    Semaphore responds = new Semaphore(0);
+    thread.execute(responds::acquireUninterruptibly);
+
+    var _ = backups.obstacle(Duration.ZERO);
+    ticker.advance(Duration.ofMinutes(1));
+    Optional<String> overdue = backups.obstacle(Duration.ZERO);
+    responds.release();
+
+    assertThat(overdue).get().asString().contains("cannot list", "60 s");
+    assertThat(obstacle()).isEmpty();
+  }
+
   /** The new cluster's first backup must not stop a member that the others have counted on. */
   @Test
   void emptyTarget_isListedAgainOnlyAfterAReset() throws IOException {
