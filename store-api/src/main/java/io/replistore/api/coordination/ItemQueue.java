@@ -38,13 +38,13 @@ import java.util.function.UnaryOperator;
  * there: it may already have been completed, may still be added, or may never be.
  *
  * <p><b>Threads.</b> Thread-safe. Calls block for at most the store's request timeout, except that
- * in a store at 75 % of its quota, an occasional {@code add} first measures the queue. They throw
- * {@link UnavailableException} if the store could not be reached and nothing has changed, {@link
- * StoreClosedException} if it is closed, and {@link NotPermittedException} if they would write
- * through a read-only view. {@code add} also throws {@link
- * io.replistore.api.error.LimitExceededException} if the value is too long, and {@link
- * io.replistore.api.error.QueueFullException} if the queue is {@linkplain QueueOptions#sizeMax
- * full}.
+ * in a store at 75 % of its quota, an occasional {@code add} first measures the queue, and that a
+ * client may wait up to 100 ms to learn that figure. They throw {@link UnavailableException} if the
+ * store could not be reached and nothing has changed, {@link StoreClosedException} if it is closed,
+ * and {@link NotPermittedException} if they would write through a read-only view. {@code add} also
+ * throws {@link io.replistore.api.error.LimitExceededException} if the value is too long, and
+ * {@link io.replistore.api.error.QueueFullException} if the queue is {@linkplain
+ * QueueOptions#sizeMax full}.
  */
 public interface ItemQueue {
   /** The name of the queue. */

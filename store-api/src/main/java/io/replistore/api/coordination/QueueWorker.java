@@ -25,8 +25,11 @@ package io.replistore.api.coordination;
  * with a limit of 1, or if the handler has released or closed the claim itself. If the handler
  * fails for three different items in a row, the store's health shows that until one succeeds.
  *
- * <p>The option {@link WorkerOptions#outage(java.util.function.Predicate) outage} says what an
- * exception means:
+ * <p>A {@link io.replistore.api.error.QueueFullException} of a queue without {@code sizeMax} is
+ * always an outage, and is forgiven even while other items succeed.
+ *
+ * <p>The option {@link WorkerOptions#outage(java.util.function.Predicate) outage} says what any
+ * other exception means:
  *
  * <ul>
  *   <li>An exception that it does not match belongs to its item, and slows no other item. After

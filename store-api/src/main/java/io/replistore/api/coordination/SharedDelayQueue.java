@@ -47,7 +47,9 @@ public interface SharedDelayQueue extends ItemQueue {
 
   /**
    * Prepares {@link #add(Bytes, Duration)} for a transaction of the caller. With a {@link
-   * QueueOptions#sizeMax}, this reads from the store. The delay counts from this call.
+   * QueueOptions#sizeMax}, this reads from the store. Without one, it does so only in a store at 75
+   * % of its quota, and a client may wait up to 100 ms to learn that figure. The delay counts from
+   * this call.
    *
    * @throws QueueFullException if the queue is full
    */

@@ -36,7 +36,8 @@ public interface SharedPriorityQueue extends ItemQueue {
 
   /**
    * Prepares {@link #add(Bytes, int)} for a transaction of the caller. With a {@link
-   * QueueOptions#sizeMax}, this reads from the store.
+   * QueueOptions#sizeMax}, this reads from the store. Without one, it does so only in a store at 75
+   * % of its quota, and a client may wait up to 100 ms to learn that figure.
    *
    * @throws QueueFullException if the queue is full
    */

@@ -7,6 +7,7 @@ import io.replistore.api.error.NotPermittedException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * What a member's {@link AsyncStore} offers beyond the public API, so that a gateway can give its
@@ -93,9 +94,9 @@ public interface MemberExtensions {
     return new byte[0];
   }
 
-  /** The quota use of the whole store, also in a namespace. Blocks on a client. */
-  default QuotaUse quotaUse() {
-    return QuotaUse.UNKNOWN;
+  /** The quota use of the whole store, also in a namespace. A member knows it at once. */
+  default CompletableFuture<QuotaUse> quotaUse() {
+    return CompletableFuture.completedFuture(QuotaUse.UNKNOWN);
   }
 
   /**

@@ -113,6 +113,16 @@ class LikeAMemberTest {
   }
 
   @Test
+  void addition_inAnOutage_neitherFailsNorWaitsForTheRequestTimeout() {
+    var queue = client.coordination().queue("q");
+    queue.add("v".repeat(5_000)); // outdates the reading of the quota
+    server.close();
+
+    assertThat(CompletableFuture.supplyAsync(() -> queue.addition("next")))
+        .succeedsWithin(Duration.ofSeconds(3));
+  }
+
+  @Test
   void fullStore_partitionsAreTakenOver() {
     Participation leaving =
         client.coordination().partitions("g", 2).join("a", new UsersTest.Idle());

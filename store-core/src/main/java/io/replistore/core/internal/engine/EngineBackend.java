@@ -213,8 +213,8 @@ final class EngineBackend implements Backend {
     }
 
     @Override
-    public QuotaUse quotaUse() {
-      return usage.quotaUse();
+    public CompletableFuture<QuotaUse> quotaUse() {
+      return CompletableFuture.completedFuture(usage.quotaUse());
     }
 
     @Override

@@ -136,7 +136,7 @@ final class RemoteBackend implements Backend {
       AsyncLeases leases)
       implements MemberExtensions, AsyncStore {
     @Override
-    public QuotaUse quotaUse() {
+    public CompletableFuture<QuotaUse> quotaUse() {
       return server.get().quotaUse();
     }
 

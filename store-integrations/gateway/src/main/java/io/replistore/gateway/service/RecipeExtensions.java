@@ -42,7 +42,7 @@ public final class RecipeExtensions {
       return;
     }
     if (extensions.get(ExtensionNames.QUOTA) != null) {
-      extensions.reply(ExtensionNames.QUOTA, member.quotaUse().encode());
+      extensions.reply(ExtensionNames.QUOTA, member.quotaUse().join().encode());
     }
     String after = extensions.get(ExtensionNames.AGES_AFTER);
     if (after != null && REVISION.matcher(after).matches()) {

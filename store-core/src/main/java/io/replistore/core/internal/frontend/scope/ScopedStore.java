@@ -300,7 +300,7 @@ public final class ScopedStore implements ReplicatedStore {
     }
 
     @Override
-    public QuotaUse quotaUse() {
+    public CompletableFuture<QuotaUse> quotaUse() {
       return extensions.quotaUse();
     }
 

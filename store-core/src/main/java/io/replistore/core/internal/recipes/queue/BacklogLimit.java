@@ -8,11 +8,10 @@ import io.replistore.api.error.UnavailableException;
 import io.replistore.api.internal.MemberExtensions;
 import io.replistore.api.internal.QuotaUse;
 import io.replistore.api.kv.Compare;
-import io.replistore.core.internal.recipes.runtime.BlockingWaits;
 import io.replistore.core.internal.recipes.runtime.RecipeStore;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,9 +31,7 @@ final class BacklogLimit {
 
   private final QuotaGauge gauge = new QuotaGauge();
   private final Map<Map.Entry<RecipeStore, Bytes>, Backlog> backlogs = new ConcurrentHashMap<>();
-
-  /** Held while measuring, so that concurrent producers share the result. */
-  private final ReentrantLock measuring = new ReentrantLock();
+  private final Set<Map.Entry<RecipeStore, Bytes>> measuring = ConcurrentHashMap.newKeySet();
 
   /** The size of a queue's items, which applies while the turnover is within {@code margin}. */
   private record Backlog(long bytes, long turnover, long margin) {
@@ -54,14 +51,24 @@ final class BacklogLimit {
   /** Throws {@link QueueFullException} unless {@code queue} may take another item. */
   void check(QueueStorage queue, Bytes value) {
     QuotaUse use = gauge.beforeAdding(queue, 2L * KEY_BYTES + value.length());
-    if (use.quotaBytes() == 0 || use.usedBytes() < 3 * quarter(use)) {
+    if (!isFilling(use) || isConsuming(queue)) {
       return;
     }
-    long bytes = backlog(queue, use).bytes();
-    if (bytes >= quarter(use) && hasItems(queue)) {
+    long bytes = backlogBytes(queue, use);
+    // A slow reading may arrive during these requests.
+    if (bytes >= quarter(use) && hasItems(queue) && isFilling(gauge.latest())) {
       gauge.invalidate();
       throw new QueueFullException(queue.recipe(), bytes, use.usedBytes(), use.quotaBytes());
     }
+  }
+
+  private static boolean isFilling(QuotaUse use) {
+    return use.quotaBytes() > 0 && use.usedBytes() >= 3 * quarter(use);
+  }
+
+  /** A consumer whose follow-up items are rejected could never shrink the backlog. */
+  private static boolean isConsuming(QueueStorage queue) {
+    return HandlerCall.isInHandlerOf(queue) || QueueState.isClaimedByThisThread(queue);
   }
 
   /** Linearizable, whereas a measurement may be an estimate, or from a member that lags. */
@@ -69,26 +76,22 @@ final class BacklogLimit {
     return !queue.store().txn().when(Compare.notExists(queue.keys().items())).commit().succeeded();
   }
 
-  private Backlog backlog(QueueStorage queue, QuotaUse use) {
-    var key = Map.entry(queue.store(), queue.keys().added());
+  /** Never waits for the scan of another thread, which can take seconds. */
+  private long backlogBytes(QueueStorage queue, QuotaUse use) {
+    var key = queue.identity();
     Backlog known = backlogs.get(key);
-    if (known != null && known.isValid(use)) {
-      return known;
-    }
-    BlockingWaits.lock(measuring);
-    try {
-      if (backlogs.size() > QUEUES_MAX) {
-        backlogs.clear();
-      }
-      known = backlogs.get(key);
-      if (known == null || !known.isValid(use)) {
+    if ((known == null || !known.isValid(use)) && measuring.add(key)) {
+      try {
+        if (backlogs.size() > QUEUES_MAX) {
+          backlogs.clear();
+        }
         known = measure(queue, use, known);
         backlogs.put(key, known);
+      } finally {
+        measuring.remove(key);
       }
-      return known;
-    } finally {
-      measuring.unlock();
     }
+    return known == null ? 0 : known.bytes();
   }
 
   private static Backlog measure(QueueStorage queue, QuotaUse use, @Nullable Backlog previous) {

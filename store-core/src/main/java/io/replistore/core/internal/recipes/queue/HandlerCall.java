@@ -3,7 +3,9 @@ package io.replistore.core.internal.recipes.queue;
 import io.replistore.api.coordination.LossListener;
 import io.replistore.api.coordination.LossReason;
 import io.replistore.api.coordination.QueueHandler;
+import io.replistore.api.coordination.QueueOptions;
 import io.replistore.api.coordination.WorkerOptions;
+import io.replistore.api.error.QueueFullException;
 import io.replistore.api.internal.Log;
 import io.replistore.api.internal.MessageText;
 import io.replistore.core.internal.common.log.Slf4jLog;
@@ -35,6 +37,9 @@ final class HandlerCall implements LossListener, NeverBlocks {
 
   /** A chain of causes can have a cycle. */
   private static final int CAUSES_MAX = 20;
+
+  /** The queue whose handler runs on this thread. */
+  private static final ScopedValue<QueueStorage> HANDLED = ScopedValue.newInstance();
 
   private final QueueStorage storage;
   private final WorkerOptions options;
@@ -69,6 +74,11 @@ final class HandlerCall implements LossListener, NeverBlocks {
             storage.ticker()::schedule, GRACE, error -> onAbandoned(thread, error));
   }
 
+  /** Whether this thread runs a handler of {@code queue}, which may have completed its claim. */
+  static boolean isInHandlerOf(QueueStorage queue) {
+    return HANDLED.isBound() && HANDLED.get().identity().equals(queue.identity());
+  }
+
   /**
    * Calls {@code handler}, and then finishes or releases the claim. Returns false if the call was
    * abandoned meanwhile.
@@ -83,7 +93,11 @@ final class HandlerCall implements LossListener, NeverBlocks {
     try {
       timeout = storage.ticker().schedule(options.itemTimeout(), this::onTimeout);
       claim.onLost(this);
-      handler.handle(claim);
+      ScopedValue.where(HANDLED, storage)
+          .call(() -> {
+            handler.handle(claim);
+            return true;
+          });
     } catch (Throwable e) { // an Error of the application stops nothing
       failure = e;
     }
@@ -141,13 +155,19 @@ final class HandlerCall implements LossListener, NeverBlocks {
     Failure failure = meaningOf(cause);
     if ((claim.isHeld() || claim.isReleased()) && owner.onFailure(claim, failure, cause)) {
       // A peer that works may take the item at once, but in an outage it would probably fail too.
-      claim.forgive(failure == Failure.OUTAGE ? backoff() : Duration.ZERO, error, waits);
+      claim.forgive(failure.isOutage() ? backoff() : Duration.ZERO, error, waits);
     } else {
       claim.release(backoff(), error, waits);
     }
   }
 
   private Failure meaningOf(Throwable cause) {
+    // A queue at its sizeMax may be the handler's own, in which only dead letters make space.
+    if (chainOf(cause).stream()
+        .anyMatch(e ->
+            e instanceof QueueFullException full && full.sizeMax() == QueueOptions.UNLIMITED)) {
+      return Failure.BACKLOG;
+    }
     try {
       return options
           .outage()

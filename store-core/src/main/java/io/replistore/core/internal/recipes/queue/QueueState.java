@@ -90,7 +90,6 @@ final class QueueState {
 
   /** The states of a store, one per queue. Scopes with the same keys are equal. */
   private static final class All {
-    /** The key is no record, because the JDK retains a class of the last record that it hashed. */
     private final Map<Map.Entry<RecipeStore, Bytes>, QueueState> states = new ConcurrentHashMap<>();
   }
 
@@ -108,7 +107,7 @@ final class QueueState {
   /** The state for a new consumer, which must {@link #leave} it later. */
   static QueueState join(QueueStorage storage) {
     var states = storage.sessions().registry().common(All.class, All::new).states;
-    var key = Map.entry(storage.store(), storage.keys().keys().directory());
+    var key = storage.identity();
     while (true) {
       QueueState state =
           states.computeIfAbsent(
@@ -118,6 +117,17 @@ final class QueueState {
       }
       states.remove(key, state);
     }
+  }
+
+  /** Whether the calling thread has taken a claim of that queue which is still held. */
+  static boolean isClaimedByThisThread(QueueStorage storage) {
+    QueueState state =
+        storage.sessions().registry().common(All.class, All::new).states.get(storage.identity());
+    return state != null && state.hasClaimOf(Thread.currentThread());
+  }
+
+  private synchronized boolean hasClaimOf(Thread thread) {
+    return held.hasOneOf(thread);
   }
 
   /** A consumer was closed. */

@@ -23,6 +23,7 @@ import io.replistore.core.time.Ticker;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -101,6 +102,14 @@ public record QueueStorage(
 
   RecipeStore store() {
     return sessions.store();
+  }
+
+  /**
+   * Equal for all instances of one queue. It is no record, because the JDK retains a class of the
+   * last record that it hashed.
+   */
+  Map.Entry<RecipeStore, Bytes> identity() {
+    return Map.entry(store(), keys.keys().directory());
   }
 
   Ticker ticker() {

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  *   <tr><th>failure<th>the worker probes<th>the delivery is forgiven
  *   <tr><td>{@link Failure#ITEM}<td>never<td>never
  *   <tr><td>{@link Failure#OUTAGE}<td>after three<td>unless another item has succeeded meanwhile
+ *   <tr><td>{@link Failure#BACKLOG}<td>after three<td>always
  *   <tr><td>{@link Failure#UNKNOWN}<td>after three items, but new items pass<td>while it probes beside a peer
  * </table>
  */
@@ -39,8 +40,14 @@ final class WorkerPace {
   enum Failure {
     ITEM,
     OUTAGE,
+    /** The {@link BacklogLimit} of another queue has rejected an add, whatever the option says. */
+    BACKLOG,
     /** The option is not set. */
-    UNKNOWN
+    UNKNOWN;
+
+    boolean isOutage() {
+      return this == OUTAGE || this == BACKLOG;
+    }
   }
 
   private final Ticker ticker;
@@ -189,7 +196,7 @@ final class WorkerPace {
     }
     // One item that fails again and again proves nothing, unless the application says so.
     boolean isAnotherItem = failed.put(item.id(), item.deliveries().charged()) == null;
-    if (isAnotherItem || failure == Failure.OUTAGE || streak.keepsFailing()) {
+    if (isAnotherItem || failure.isOutage() || streak.keepsFailing()) {
       streak.onFailure(cause);
     }
     if (item.isNew()) {
@@ -203,11 +210,13 @@ final class WorkerPace {
         pause = canForgive ? null : pause;
         yield false;
       }
-      case OUTAGE -> {
+      case OUTAGE, BACKLOG -> {
         outages.onFailure(cause);
         pauseIf(outages.keepsFailing());
         boolean isForgiven =
-            item.deliveries().forgiven() == 0 || !lastSuccess.isAfter(item.modified());
+            failure == Failure.BACKLOG
+                || item.deliveries().forgiven() == 0
+                || !lastSuccess.isAfter(item.modified());
         if (isForgiven) {
           // Otherwise this worker and the one that fails next would leave the item to each other.
           failed.remove(item.id());
@@ -263,7 +272,7 @@ final class WorkerPace {
     }
     String meaning =
         switch (lastFailure) {
-          case OUTAGE -> " with an outage";
+          case OUTAGE, BACKLOG -> " with an outage";
           case ITEM ->
               " with exceptions that its option outage does not match, so the items use up their deliveries";
           case UNKNOWN ->

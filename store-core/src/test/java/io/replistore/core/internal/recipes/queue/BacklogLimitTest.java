@@ -1,10 +1,14 @@
 package io.replistore.core.internal.recipes.queue;
 
+import io.replistore.api.Revision;
+import io.replistore.api.coordination.Claim;
+import io.replistore.api.coordination.QueueWorker;
 import io.replistore.core.internal.recipes.session.SessionRegistry;
 import io.replistore.core.internal.recipes.runtime.RecipeStore;
 import io.replistore.core.internal.recipes.coordination.Recipes;
 import io.replistore.core.internal.recipes.coordination.RecipeStores;
 import java.lang.reflect.Proxy;
+import static io.replistore.core.internal.recipes.RecipeContract.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -22,7 +26,9 @@ import io.replistore.core.internal.recipes.Proxies;
 import io.replistore.core.internal.recipes.TestContexts;
 import io.replistore.core.time.ManualTicker;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -161,7 +167,7 @@ class BacklogLimitTest {
   @Test
   void backlog_isMeasuredOnlyInAFillingStore_andRarely() {
     AtomicInteger scans = new AtomicInteger();
-    SharedQueue observed = queueThatBeforeEachScan(scans::incrementAndGet);
+    SharedQueue observed = recipesThatBeforeEachScan(scans::incrementAndGet).queue("q");
 
     repeat(150, () -> observed.add(ITEM));
     assertThat(scans).hasValue(0);
@@ -173,17 +179,110 @@ class BacklogLimitTest {
   @Test
   void producerThatMayNotRead_isNotRejected() {
     SharedQueue writeOnly =
-        queueThatBeforeEachScan(() -> {
-          throw new NotPermittedException("usage", "roles of the user");
-        });
+        recipesThatBeforeEachScan(
+                () -> {
+                  throw new NotPermittedException("usage", "roles of the user");
+                })
+            .queue("q");
     fillWithKeys(80);
 
     writeOnly.add(ITEM);
   }
 
+  @Test
+  void scanOfOneQueue_delaysNoOtherAdd() {
+    CompletableFuture<Boolean> scanning = new CompletableFuture<>();
+    CompletableFuture<Boolean> gate = new CompletableFuture<>();
+    Coordination slow =
+        recipesThatBeforeEachScan(() -> {
+          if (scanning.complete(true)) {
+            gate.join();
+          }
+        });
+    fillWithKeys(80);
+    CompletableFuture<?> first = CompletableFuture.runAsync(() -> slow.queue("long").add(ITEM));
+    scanning.join();
+
+    try {
+      assertThat(CompletableFuture.runAsync(() -> slow.queue("short").add(ITEM)))
+          .succeedsWithin(Duration.ofSeconds(10));
+    } finally {
+      gate.complete(true);
+      first.join();
+    }
+  }
+
+  @Test
+  void handler_addsAFollowUpToItsFullQueue_alsoAfterCompleting() {
+    fill(() -> queue.add(ITEM));
+    fillWithKeys(80);
+    CompletableFuture<Revision> followUp = new CompletableFuture<>();
+
+    try (QueueWorker _ =
+        queue.worker(claim -> {
+          if (!followUp.isDone()) {
+            claim.complete();
+            followUp.completeAsync(() -> recipes.queue("q").add(ITEM), Runnable::run);
+          }
+        })) {
+      assertThat(followUp).succeedsWithin(Duration.ofSeconds(10));
+    }
+  }
+
+  @Test
+  void threadThatHoldsAClaim_addsToTheFullQueue_butNoOtherDoes() {
+    fill(() -> queue.add(ITEM));
+    fillWithKeys(80);
+
+    try (Claim _ = queue.consumer().poll().orElseThrow()) {
+      queue.add(ITEM);
+      assertThatThrownBy(CompletableFuture.runAsync(() -> queue.add(ITEM))::join)
+          .hasCauseInstanceOf(QueueFullException.class);
+    }
+  }
+
+  @Test
+  void nextStageIsFull_usesUpNoDelivery_evenWhileOtherItemsSucceed() {
+    fill(() -> queue.add(ITEM));
+    fillWithKeys(80);
+    SharedQueue first = recipes.queue("first", o -> o.deliveriesMax(2));
+    first.add("forward");
+    AtomicLong deliveries = new AtomicLong();
+
+    try (QueueWorker _ =
+        first.worker(claim -> {
+          if (claim.utf8().equals("forward")) {
+            deliveries.set(claim.deliveries());
+            first.add("other");
+            queue.add(ITEM);
+          }
+        })) {
+      eventually(() -> {
+        ticker.advance(Duration.ofMillis(250));
+        return deliveries.get() > 4 || first.deadLetters().size() > 0;
+      });
+    }
+
+    assertThat(first.deadLetters().size()).isZero();
+  }
+
+  /** Only dead letters can make space in it. */
+  @Test
+  void handlerAddsToItsQueueAtSizeMax_usesUpItsDeliveries() {
+    SharedQueue bounded = recipes.queue("bounded", o -> o.sizeMax(1).deliveriesMax(2));
+    bounded.add(ITEM);
+
+    try (QueueWorker _ = bounded.worker(_ -> bounded.add(ITEM))) {
+      eventually(() -> {
+        ticker.advance(Duration.ofMillis(250));
+        return bounded.deadLetters().size() == 1;
+      });
+    }
+  }
+
   interface OfMember extends AsyncStore, MemberExtensions {}
 
-  private SharedQueue queueThatBeforeEachScan(Runnable action) {
+  private Coordination recipesThatBeforeEachScan(Runnable action) {
     Object async =
         Proxy.newProxyInstance(
             getClass().getClassLoader(),
@@ -202,7 +301,7 @@ class BacklogLimitTest {
                 method.getName().equals("async") ? async : Proxies.call(store, method, args));
     RecipeStore own = RecipeStores.of(observed);
     SessionRegistry registry = new SessionRegistry(own, TestContexts.of(Runnable::run, ticker));
-    return new Recipes(registry).over(observed, own).queue("q");
+    return new Recipes(registry).over(observed, own);
   }
 
   @Test

@@ -21,6 +21,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -30,12 +31,11 @@ public record ServerUsage(Calls calls, Ticker ticker, Duration requestTimeout) {
   /** What a measurement may add to a request. */
   private static final Duration MEASURING = Duration.ofSeconds(10);
 
-  /** {@link QuotaUse#UNKNOWN} if the server does not report it. Blocks. */
-  public QuotaUse quotaUse() {
+  /** {@link QuotaUse#UNKNOWN} if the server does not report it. */
+  public CompletableFuture<QuotaUse> quotaUse() {
     Deadline deadline = Deadline.after(requestTimeout, ticker);
-    return BlockingWaits.result(Questions.ask(calls, ExtensionNames.QUOTA, "1", deadline))
-        .map(QuotaUse::decode)
-        .orElse(QuotaUse.UNKNOWN);
+    return Questions.ask(calls, ExtensionNames.QUOTA, "1", deadline)
+        .thenApply(reply -> reply.map(QuotaUse::decode).orElse(QuotaUse.UNKNOWN));
   }
 
   /** Measures {@code keys}, grouped below their first {@code prefixLength} bytes. Blocks. */
