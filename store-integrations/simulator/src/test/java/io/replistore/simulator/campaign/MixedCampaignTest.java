@@ -268,7 +268,7 @@ class MixedCampaignTest {
             }
           });
     } else if (choice < 6 || choice == 15) {
-      if (cluster.members().size() > 1 && !dice.oneIn(4)) {
+      if (cluster.members().size() > 1 && !dice.oneIn(8)) {
         new SecondCluster(
                 operator, changes.drawMoving(), dice.pick(List.of(SecondCluster.Arrival.values())))
             .takeOverAddress(changes, FAULTS);

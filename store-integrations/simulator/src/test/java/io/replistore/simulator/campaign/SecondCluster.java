@@ -103,7 +103,9 @@ final class SecondCluster {
     }
     namesake.address = address;
     namesake.start();
-    operator.dice.sleepUpTo(4_000);
+    // The first cluster needs a few rounds to find the namesake, and perhaps an election.
+    simulation.sleep(Duration.ofSeconds(operator.dice.oneOf(0, 3, 3, 3)));
+    operator.dice.sleepUpTo(1_000);
   }
 
   private void recover() {
