@@ -129,6 +129,15 @@ class SettingsFileTest {
   }
 
   @ParameterizedTest
+  @ValueSource(strings = {"db.password=sesame", "# sesame"})
+  void ownLineThatSwallowsTheApplications_isRejected(String next) {
+    assertThatThrownBy(() -> read("replistore.zone=eu\\\n" + next))
+        .isInstanceOf(InvalidConfigException.class)
+        .hasMessageContainingAll("replistore.zone in line 1 of", "ends with a backslash")
+        .hasMessageNotContaining("sesame");
+  }
+
+  @ParameterizedTest
   @ValueSource(
       strings = {
         "hosts=a,\\\n  b,\\\nc\n",

@@ -26,7 +26,11 @@ public final class InvalidConfigException extends RequestException {
   }
 
   private InvalidConfigException(String option, String value, String shown, String reason) {
-    super(option + " " + reason + ": " + KeyText.hide(String.valueOf(shown)));
+    super(
+        option
+            + " "
+            + reason
+            + ("".equals(shown) ? "" : ": " + KeyText.hide(String.valueOf(shown))));
     this.option = option;
     this.value = KeyText.isIn(String.valueOf(value)) ? KeyText.hide(value) : value;
     this.reason = reason;

@@ -121,7 +121,7 @@ final class SettingsLines {
         || !OPEN_END.matcher(lines.get(index - 1)).find()) {
       throw new InvalidConfigException(
           name,
-          Typos.HIDDEN,
+          "",
           "in %s is read as part of the previous value; %s, double it if it ends a path, or join the two lines"
               .formatted(place(index), remedy));
     }
@@ -130,10 +130,25 @@ final class SettingsLines {
 
   private void property(String name, int first, int last) {
     numbers.put(Names.letters(name), first);
+    if (last > first && swallowsAnotherLine(first)) {
+      throw new InvalidConfigException(
+          name,
+          "",
+          "in %s ends with a backslash, which makes the next line part of its value; remove the backslash, or double it if it ends a path"
+              .formatted(place(first)));
+    }
     int next = after(last);
     if (Options.has(name, Format.LIST) && isFurtherItem(first, last, next)) {
       skip(name, next, "write the list on one line, or end each line but the last with ,\\");
     }
+  }
+
+  /** A data directory with such a value would be another, empty one. */
+  private boolean swallowsAnotherLine(int index) {
+    String next = lines.get(index + 1).strip();
+    return !OPEN_END.matcher(lines.get(index)).find()
+        && indentation(index + 1) <= indentation(index)
+        && (next.startsWith("#") || ENTRY.matcher(next).lookingAt());
   }
 
   /** Needs two signs of three, because db.address=host:port may follow a stray comma. */
