@@ -163,7 +163,7 @@ class RestoreFromTest {
     ReplicatedStore second = startOf(2, 1, Files.createDirectory(root.resolve("empty")));
 
     assertWaits(first, "a different backup or none");
-    assertWaits(second, "different backup");
+    assertWaits(second, "no backup to start from");
   }
 
   @Test

@@ -35,7 +35,7 @@ public final class QueueFullException extends UnavailableException {
     super(
         subject
             + " is full: its items use at least 25 % of the quota, and the store at least 75 %;"
-            + " nothing was added; retry later, add consumers, raise the quota or set sizeMax; "
+            + " nothing was added; retry later, add consumers, raise the quota or set a large sizeMax; "
             + "backlogBytes: %s, usedBytes: %s, quotaBytes: %s"
                 .formatted(backlogBytes, usedBytes, quotaBytes));
     this.sizeMax = Long.MAX_VALUE;

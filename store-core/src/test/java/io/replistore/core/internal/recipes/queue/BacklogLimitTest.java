@@ -95,7 +95,12 @@ class BacklogLimitTest {
 
     assertThatThrownBy(() -> queue.add(ITEM))
         .hasMessageContainingAll(
-            "queue \"q\"", "25 %", "75 %", "set sizeMax", "backlogBytes: 30", "quotaBytes: 400000");
+            "queue \"q\"",
+            "25 %",
+            "75 %",
+            "a large sizeMax",
+            "backlogBytes: 30",
+            "quotaBytes: 400000");
   }
 
   @Test

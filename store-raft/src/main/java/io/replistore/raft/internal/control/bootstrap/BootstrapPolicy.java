@@ -223,14 +223,7 @@ public final class BootstrapPolicy {
     }
     List<String> different = founders(now, state -> state == OTHER_BACKUP || state == NOT_RESTORED);
     if (!different.isEmpty() && now.seed() != Seed.PENDING) {
-      return Optional.of(
-          now.seed() == Seed.STAGED
-              ? "this member found a backup in the target of restoreFrom, but "
-                  + different
-                  + " found a different backup or none: give all initial members the same target, and restart them"
-              : "this member was restored from a different backup than "
-                  + different
-                  + ", or with other options or another release, or only one of them was restored: restore the same backup in the same way into empty directories on all initial members, and start all other members with empty directories");
+      return Optional.of(otherBackup(now.seed(), different));
     }
     List<String> waiting = founders(now, WAITING::equals);
     if (missing.equals(waiting)) {
@@ -248,6 +241,23 @@ public final class BootstrapPolicy {
             + missing
             + " to report whether a cluster already exists"
             + remedy(now, missing));
+  }
+
+  private static String otherBackup(Seed seed, List<String> others) {
+    return switch (seed) {
+      case STAGED ->
+          "this member found a backup in the target of restoreFrom, but "
+              + others
+              + " found a different backup or none: give all initial members the same restoreFrom, and restart them";
+      case EMPTY ->
+          "this member has no backup to start from, but "
+              + others
+              + " would restore one: give all initial members the same restoreFrom, or restore the same backup on them, and restart them";
+      default ->
+          "this member was restored from a different backup than "
+              + others
+              + ", or with other options or another release, or only one of them was restored: restore the same backup in the same way into empty directories on all initial members, and start all other members with empty directories";
+    };
   }
 
   private static String remedy(Observation now, List<String> missing) {
