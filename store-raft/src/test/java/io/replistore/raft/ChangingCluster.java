@@ -16,6 +16,7 @@ import io.replistore.raft.internal.io.transport.inprocess.InProcessNetwork;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -124,7 +125,17 @@ public final class ChangingCluster implements AutoCloseable {
             .dataDirectory(root.resolve(member));
     return founders.containsKey(member)
         ? config.peers(list(founders))
-        : config.join(list(founders));
+        : config.join(list(contacts(member)));
+  }
+
+  /** An empty member must list one that runs, also after all initial members are replaced. */
+  private Map<String, String> contacts(String member) {
+    Map<String, String> contacts = new LinkedHashMap<>(founders);
+    if (Collections.disjoint(founders.keySet(), open.keySet())) {
+      open.keySet().forEach(running -> contacts.put(running, address(running)));
+      contacts.remove(member);
+    }
+    return contacts;
   }
 
   private static String[] list(Map<String, String> members) {

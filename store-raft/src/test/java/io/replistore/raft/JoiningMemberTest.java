@@ -9,7 +9,6 @@ import io.replistore.core.NeedsSockets;
 import io.replistore.raft.internal.tls.TestCertificates;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
@@ -59,7 +58,7 @@ class JoiningMemberTest {
   @Test
   @NeedsSockets
   void open_onlyDiscovery_receivesTheLeadersSnapshot() {
-    join((cluster, o) -> o.discover(() -> List.of()));
+    join((cluster, o) -> o.discover(Discovery.of(cluster.address(cluster.follower()))));
   }
 
   /** The first request goes to an address whose member name is unknown. */
