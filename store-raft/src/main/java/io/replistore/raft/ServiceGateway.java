@@ -1,11 +1,11 @@
 package io.replistore.raft;
 
-import io.replistore.raft.internal.MemberOptions;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.internal.OpenGateway;
 import io.replistore.core.internal.common.settings.Settings;
 import io.replistore.core.internal.common.settings.Typos;
+import io.replistore.raft.internal.MemberOptions;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
 import java.nio.file.Files;

@@ -1,6 +1,5 @@
 package io.replistore.client;
 
-import io.replistore.api.error.QueueFullException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -24,6 +23,7 @@ import io.replistore.api.coordination.ScheduledJob;
 import io.replistore.api.error.DeadlineExceededException;
 import io.replistore.api.error.LimitExceededException;
 import io.replistore.api.error.NoSpaceException;
+import io.replistore.api.error.QueueFullException;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnRequest;

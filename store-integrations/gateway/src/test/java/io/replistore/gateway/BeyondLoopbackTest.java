@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.core.InMemoryStore;
+import io.replistore.core.LoopbackPorts;
 import io.replistore.core.NeedsSockets;
 import io.replistore.core.internal.common.util.Closer;
 import io.replistore.core.internal.common.util.LocalAddresses;
@@ -23,7 +24,6 @@ import io.replistore.gateway.shaded.grpc.netty.GrpcSslContexts;
 import io.replistore.gateway.shaded.grpc.netty.NettyChannelBuilder;
 import io.replistore.raft.RaftStore;
 import io.replistore.raft.RaftStoreConfig;
-import io.replistore.core.LoopbackPorts;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetAddress;

@@ -1,8 +1,5 @@
 package io.replistore.spring;
 
-import io.replistore.raft.internal.MemberOptions;
-import io.replistore.spring.internal.properties.ConditionalOnStore;
-import io.replistore.spring.internal.properties.Switch;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.error.AddressInUseException;
 import io.replistore.api.error.InvalidConfigException;
@@ -10,7 +7,10 @@ import io.replistore.gateway.EtcdGateway;
 import io.replistore.gateway.GatewayConfig;
 import io.replistore.gateway.GatewayTls;
 import io.replistore.raft.TlsConfig;
+import io.replistore.raft.internal.MemberOptions;
+import io.replistore.spring.internal.properties.ConditionalOnStore;
 import io.replistore.spring.internal.properties.ReplistoreProperties;
+import io.replistore.spring.internal.properties.Switch;
 import io.replistore.spring.internal.properties.WrittenProperties;
 import io.replistore.spring.internal.store.StoreFactory;
 import io.replistore.spring.internal.store.TlsBundles;

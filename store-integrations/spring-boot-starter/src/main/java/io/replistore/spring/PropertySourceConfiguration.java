@@ -1,8 +1,8 @@
 package io.replistore.spring;
 
+import io.replistore.spring.internal.config.StorePropertySource;
 import io.replistore.spring.internal.properties.ConditionalOnStore;
 import io.replistore.spring.internal.properties.Switch;
-import io.replistore.spring.internal.config.StorePropertySource;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;

@@ -1,7 +1,5 @@
 package io.replistore.spring;
 
-import io.replistore.spring.internal.properties.ConditionalOnStore;
-import io.replistore.spring.internal.properties.Switch;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.config.MeterFilter;
 import io.micrometer.observation.ObservationRegistry;
@@ -22,6 +20,8 @@ import io.replistore.spring.internal.actuator.WebOperations;
 import io.replistore.spring.internal.config.StorePropertySource;
 import io.replistore.spring.internal.jobs.JobLifecycle;
 import io.replistore.spring.internal.jobs.Jobs;
+import io.replistore.spring.internal.properties.ConditionalOnStore;
+import io.replistore.spring.internal.properties.Switch;
 import io.replistore.spring.internal.store.StoreFactory;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.ObjectProvider;

@@ -1,9 +1,5 @@
 package io.replistore.spring;
 
-import io.replistore.spring.internal.properties.ConditionalOnStore;
-import io.replistore.spring.internal.properties.Switch;
-import io.replistore.spring.internal.properties.SwitchedBeans;
-import io.replistore.spring.internal.properties.MemoryMode;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.coordination.Coordination;
 import io.replistore.api.error.InvalidConfigException;
@@ -17,8 +13,12 @@ import io.replistore.spring.internal.jobs.JobPostProcessor;
 import io.replistore.spring.internal.jobs.Jobs;
 import io.replistore.spring.internal.jobs.OverdueRunInterrupter;
 import io.replistore.spring.internal.jobs.WorkerBeans;
+import io.replistore.spring.internal.properties.ConditionalOnStore;
+import io.replistore.spring.internal.properties.MemoryMode;
 import io.replistore.spring.internal.properties.PropertyReader;
 import io.replistore.spring.internal.properties.ReplistoreProperties;
+import io.replistore.spring.internal.properties.Switch;
+import io.replistore.spring.internal.properties.SwitchedBeans;
 import io.replistore.spring.internal.properties.WrittenProperties;
 import io.replistore.spring.internal.store.InstanceRegistration;
 import io.replistore.spring.internal.store.StoreFactory;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.replistore.api.error.InvalidConfigException;
-import io.replistore.spring.internal.properties.SwitchedBeans;
 import io.replistore.core.NeedsSockets;
+import io.replistore.spring.internal.properties.SwitchedBeans;
 import java.io.File;
 import java.io.IOException;
 import java.net.URL;

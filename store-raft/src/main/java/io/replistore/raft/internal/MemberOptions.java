@@ -1,6 +1,5 @@
 package io.replistore.raft.internal;
 
-import java.util.Optional;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.core.BackupFolder;
 import io.replistore.core.internal.common.settings.Settings;
@@ -9,6 +8,7 @@ import io.replistore.raft.Discovery;
 import io.replistore.raft.TlsConfig;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
 

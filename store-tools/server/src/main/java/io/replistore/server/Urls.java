@@ -1,10 +1,10 @@
 package io.replistore.server;
 
-import java.net.UnknownHostException;
-import java.net.InetAddress;
 import io.replistore.core.internal.common.util.HostPort;
+import java.net.InetAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.MatchResult;

@@ -1,11 +1,11 @@
 package io.replistore.core.internal.engine;
 
-import io.replistore.api.internal.QuotaUse;
 import io.replistore.api.AsyncStore;
 import io.replistore.api.KeyRange;
 import io.replistore.api.admin.Usage;
 import io.replistore.api.cluster.Alarm;
 import io.replistore.api.internal.MemberExtensions;
+import io.replistore.api.internal.QuotaUse;
 import io.replistore.api.internal.WriteCondition;
 import io.replistore.api.internal.WriteId;
 import io.replistore.api.kv.AsyncKeyValueStore;

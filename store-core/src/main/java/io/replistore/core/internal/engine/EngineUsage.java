@@ -1,13 +1,13 @@
 package io.replistore.core.internal.engine;
 
-import io.replistore.core.internal.store.codec.StoreSize;
-import io.replistore.api.internal.QuotaUse;
 import io.replistore.api.KeyRange;
 import io.replistore.api.admin.Usage;
 import io.replistore.api.error.OverloadedException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.QuotaUse;
 import io.replistore.core.internal.engine.state.LocalState;
 import io.replistore.core.internal.recipes.runtime.BlockingWaits;
+import io.replistore.core.internal.store.codec.StoreSize;
 import io.replistore.core.internal.store.mvcc.usage.UsageScan;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.ReentrantLock;

@@ -1,12 +1,12 @@
 package io.replistore.client.internal;
 
-import io.replistore.api.internal.QuotaUse;
 import io.replistore.api.AsyncStore;
 import io.replistore.api.KeyRange;
 import io.replistore.api.StoreLimits;
 import io.replistore.api.admin.Usage;
 import io.replistore.api.cluster.TimingListener.Operation;
 import io.replistore.api.internal.MemberExtensions;
+import io.replistore.api.internal.QuotaUse;
 import io.replistore.api.kv.AsyncKeyValueStore;
 import io.replistore.api.kv.TxnOptions;
 import io.replistore.api.kv.TxnRequest;

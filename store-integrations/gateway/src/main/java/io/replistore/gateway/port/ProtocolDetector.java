@@ -1,6 +1,5 @@
 package io.replistore.gateway.port;
 
-import java.net.SocketAddress;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.replistore.api.internal.Log;
@@ -24,6 +23,7 @@ import io.replistore.gateway.shaded.netty.channel.ChannelInboundHandlerAdapter;
 import io.replistore.gateway.shaded.netty.channel.ChannelPipeline;
 import io.replistore.gateway.shaded.netty.handler.ssl.SslHandler;
 import io.replistore.gateway.shaded.netty.util.concurrent.Future;
+import java.net.SocketAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;

@@ -1,6 +1,5 @@
 package io.replistore.gateway.service;
 
-import io.replistore.gateway.translate.EtcdStatus;
 import io.replistore.api.Result;
 import io.replistore.api.Revision;
 import io.replistore.api.cluster.Subscription;
@@ -14,6 +13,7 @@ import io.replistore.gateway.shaded.etcd.KvPb.RangeResponse;
 import io.replistore.gateway.shaded.grpc.Status;
 import io.replistore.gateway.shaded.grpc.StatusRuntimeException;
 import io.replistore.gateway.translate.ErrorMapping;
+import io.replistore.gateway.translate.EtcdStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

@@ -1,6 +1,5 @@
 package io.replistore.core.internal.frontend.scope;
 
-import io.replistore.api.internal.QuotaUse;
 import io.replistore.api.AsyncStore;
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
@@ -12,6 +11,7 @@ import io.replistore.api.cluster.StoreMetrics;
 import io.replistore.api.cluster.StoreStatus;
 import io.replistore.api.coordination.Coordination;
 import io.replistore.api.internal.MemberExtensions;
+import io.replistore.api.internal.QuotaUse;
 import io.replistore.api.internal.WriteCondition;
 import io.replistore.api.internal.WriteId;
 import io.replistore.api.kv.AsyncKeyValueStore;

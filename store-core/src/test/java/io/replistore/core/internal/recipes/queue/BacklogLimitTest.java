@@ -1,21 +1,16 @@
 package io.replistore.core.internal.recipes.queue;
 
-import io.replistore.api.Revision;
-import io.replistore.api.coordination.Claim;
-import io.replistore.api.coordination.QueueWorker;
-import io.replistore.core.internal.recipes.session.SessionRegistry;
-import io.replistore.core.internal.recipes.runtime.RecipeStore;
-import io.replistore.core.internal.recipes.coordination.Recipes;
-import io.replistore.core.internal.recipes.coordination.RecipeStores;
-import java.lang.reflect.Proxy;
 import static io.replistore.core.internal.recipes.RecipeContract.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.replistore.api.AsyncStore;
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.Revision;
+import io.replistore.api.coordination.Claim;
 import io.replistore.api.coordination.Coordination;
 import io.replistore.api.coordination.QueueConsumer;
+import io.replistore.api.coordination.QueueWorker;
 import io.replistore.api.coordination.SharedQueue;
 import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.NotPermittedException;
@@ -24,7 +19,12 @@ import io.replistore.api.internal.MemberExtensions;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.internal.recipes.Proxies;
 import io.replistore.core.internal.recipes.TestContexts;
+import io.replistore.core.internal.recipes.coordination.RecipeStores;
+import io.replistore.core.internal.recipes.coordination.Recipes;
+import io.replistore.core.internal.recipes.runtime.RecipeStore;
+import io.replistore.core.internal.recipes.session.SessionRegistry;
 import io.replistore.core.time.ManualTicker;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;

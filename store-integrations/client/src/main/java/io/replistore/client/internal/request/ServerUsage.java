@@ -1,11 +1,11 @@
 package io.replistore.client.internal.request;
 
-import io.replistore.api.internal.QuotaUse;
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.admin.Usage;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.internal.ExtensionNames;
+import io.replistore.api.internal.QuotaUse;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.RangeOptions;
 import io.replistore.client.internal.route.Call;

@@ -1,7 +1,7 @@
 package io.replistore.spring.internal.actuator;
 
-import java.util.List;
 import io.replistore.spring.ReplistoreEndpoint;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;

@@ -1,8 +1,8 @@
 package io.replistore.spring.internal.properties;
 
-import io.replistore.core.internal.common.settings.Option;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.core.internal.common.settings.Format;
+import io.replistore.core.internal.common.settings.Option;
 import io.replistore.core.internal.common.settings.Options;
 import io.replistore.core.internal.common.settings.Settings;
 import io.replistore.core.internal.common.settings.Typos;
