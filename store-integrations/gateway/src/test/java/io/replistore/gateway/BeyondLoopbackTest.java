@@ -65,13 +65,13 @@ class BeyondLoopbackTest {
 
   private void open(ReplicatedStore store, UnaryOperator<GatewayConfig.Builder> options) {
     closer.add(store::close);
+    port = LoopbackPorts.free();
     GatewayConfig.Builder config =
         AuthTest.options(GatewayConfig.builder())
-            .listen("0.0.0.0:0")
+            .listen("0.0.0.0:" + port)
             .tls(new GatewayTls(TestTls.config()::sslContext, false));
     EtcdGateway gateway = EtcdGateway.open(store, options.apply(config).build());
     closer.add(gateway::close);
-    port = gateway.addresses().getFirst().getPort();
   }
 
   private Channel channel(InetAddress address, boolean withCertificate) throws SSLException {
