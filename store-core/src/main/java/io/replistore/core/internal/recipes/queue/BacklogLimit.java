@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * all processes, could have moved the backlog across its limit.
  */
 final class BacklogLimit {
+  /** The queue whose handler runs on this thread. That handler may have completed its claim. */
+  static final ScopedValue<QueueStorage> HANDLED = ScopedValue.newInstance();
+
   /** About what each of an item's two keys counts without its value. */
   private static final int KEY_BYTES = 330;
 
@@ -68,7 +71,8 @@ final class BacklogLimit {
 
   /** A consumer whose follow-up items are rejected could never shrink the backlog. */
   private static boolean isConsuming(QueueStorage queue) {
-    return HandlerCall.isInHandlerOf(queue) || QueueState.isClaimedByThisThread(queue);
+    return (HANDLED.isBound() && HANDLED.get().identity().equals(queue.identity()))
+        || QueueState.isClaimedByThisThread(queue);
   }
 
   /** Linearizable, whereas a measurement may be an estimate, or from a member that lags. */

@@ -38,9 +38,6 @@ final class HandlerCall implements LossListener, NeverBlocks {
   /** A chain of causes can have a cycle. */
   private static final int CAUSES_MAX = 20;
 
-  /** The queue whose handler runs on this thread. */
-  private static final ScopedValue<QueueStorage> HANDLED = ScopedValue.newInstance();
-
   private final QueueStorage storage;
   private final WorkerOptions options;
   private final StoreClaim claim;
@@ -74,11 +71,6 @@ final class HandlerCall implements LossListener, NeverBlocks {
             storage.ticker()::schedule, GRACE, error -> onAbandoned(thread, error));
   }
 
-  /** Whether this thread runs a handler of {@code queue}, which may have completed its claim. */
-  static boolean isInHandlerOf(QueueStorage queue) {
-    return HANDLED.isBound() && HANDLED.get().identity().equals(queue.identity());
-  }
-
   /**
    * Calls {@code handler}, and then finishes or releases the claim. Returns false if the call was
    * abandoned meanwhile.
@@ -93,7 +85,7 @@ final class HandlerCall implements LossListener, NeverBlocks {
     try {
       timeout = storage.ticker().schedule(options.itemTimeout(), this::onTimeout);
       claim.onLost(this);
-      ScopedValue.where(HANDLED, storage)
+      ScopedValue.where(BacklogLimit.HANDLED, storage)
           .call(() -> {
             handler.handle(claim);
             return true;
