@@ -11,6 +11,7 @@ import java.io.DataOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UTFDataFormatException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.zip.CRC32C;
@@ -39,6 +40,9 @@ final class CheckpointFile {
   private CheckpointFile() {}
 
   static void write(MemoryState state, Path directory) throws IOException {
+    if (Files.exists(directory)) {
+      throw new FileAlreadyExistsException(directory.toString());
+    }
     PrivateFiles.createDirectory(directory);
     CRC32C checksum = new CRC32C();
     Path file = directory.resolve(FILE_NAME);
