@@ -126,6 +126,7 @@ class TlsTest {
         open(
             ClientTls.pemFiles(file("app"), file("app.key"), file("ca")),
             serve("b", "127.0.0.1", "127.0.0.1", true));
+    await().until(client.cluster()::isReady); // The JVM's first handshake can be slow.
 
     client.kv().put("/app/k", "v");
 
