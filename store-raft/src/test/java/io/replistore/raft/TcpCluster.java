@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
@@ -125,11 +126,15 @@ final class TcpCluster implements AutoCloseable {
   /** The name of the leader, once all open members agree on it. */
   String leader() {
     all().forEach(TcpCluster::needLeader);
-    await()
-        .until(() ->
-            all().stream().map(s -> s.cluster().leader()).distinct().count() == 1
-                && all().stream().anyMatch(s -> s.status().isLeader()));
-    return any().cluster().leader().map(MemberId::name).orElseThrow();
+    Optional<MemberId> leader;
+    do {
+      await()
+          .until(() ->
+              all().stream().map(s -> s.cluster().leader()).distinct().count() == 1
+                  && all().stream().anyMatch(s -> s.status().isLeader()));
+      leader = any().cluster().leader(); // The members may also agree that they know none.
+    } while (leader.isEmpty());
+    return leader.get().name();
   }
 
   /** Without a request, an empty member listens longer for an existing cluster. */
