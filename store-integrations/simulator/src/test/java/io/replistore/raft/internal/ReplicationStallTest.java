@@ -57,6 +57,8 @@ class ReplicationStallTest {
       ReplicatedStore store = cluster.get(leader);
       store.kv().put("k", "before");
       await().until(() -> cluster.get(stalled).kv().get("k", o -> o.serializable()).exists());
+      // Directly after the bootstrap, other traffic can end the stall.
+      await().until(() -> store.cluster().health().isHealthy());
       List<Condition> received = new CopyOnWriteArrayList<>();
       store
           .cluster()
