@@ -86,6 +86,9 @@ public enum Alarm {
    * LocalHealth#reason} names the recipe and the cause. The alarm ends when the recipe works again
    * or is closed.
    *
+   * <p>It is also raised by a watch or subscription whose end the application has neither handled
+   * nor closed; see {@link io.replistore.api.watch.WatchListener}.
+   *
    * <p>An overload raises the alarm after six attempts. It is also raised if the key of a held lock
    * or leadership cannot be watched, because {@code isHeld} would then miss a deletion of the key.
    */

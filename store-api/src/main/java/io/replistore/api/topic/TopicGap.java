@@ -5,7 +5,8 @@ import java.util.Objects;
 
 /**
  * Reports that a subscription has missed at least one message: the topic had already removed it,
- * and its history was compacted.
+ * and its history was compacted. A message that {@linkplain TopicListener#onUndecodable cannot be
+ * decoded} is a gap of one revision, whose other messages still follow.
  *
  * <p>A gap is also reported after this member has repaired itself, if the subscription cannot find
  * its last message again or had none. Messages up to {@code through} may then have been missed, and

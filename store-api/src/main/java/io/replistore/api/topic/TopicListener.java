@@ -13,7 +13,9 @@ import org.jspecify.annotations.Nullable;
  *       twice, and none is lost unless {@link #onGap} reports it.
  *   <li>Blocking: allowed, and so is calling the store. A blocked call delays this subscription,
  *       but no publisher and no other listener.
- *   <li>Exceptions: an exception ends the subscription.
+ *   <li>Exceptions: an exception ends the subscription. Unless {@link #onClosed} is overridden and
+ *       returns normally, that raises {@link io.replistore.api.cluster.Alarm#RECIPE_BLOCKED} until
+ *       the application closes the subscription or subscribes again.
  *   <li>Last call: {@link #onClosed}, exactly once.
  * </ul>
  *
@@ -31,10 +33,11 @@ public interface TopicListener<T> {
 
   /**
    * Called for a message that cannot be decoded and is skipped, before the other messages of the
-   * same batch are delivered. By default it throws {@code failure}, which ends the subscription.
+   * same batch are delivered. By default it reports the message to {@link #onGap}. Throw {@code
+   * failure} to end the subscription instead.
    */
   default void onUndecodable(UndecodableException failure, Revision revision) {
-    throw failure;
+    onGap(new TopicGap(revision, revision));
   }
 
   /**

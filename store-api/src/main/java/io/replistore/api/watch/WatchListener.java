@@ -9,14 +9,17 @@ package io.replistore.api.watch;
  *       revision are in the same signal.
  *   <li>Blocking: allowed, and so is calling the store. Blocking delays this watcher, which later
  *       catches up from the history, but never delays a write or loses an event. A blocked thread
- *       is replaced, so other listeners are not delayed unless more than 256 block at the same
- *       time. A call that takes more than 5 seconds is logged. If a watcher falls so far behind
- *       that its next changes are compacted, it receives {@link WatchSignal.Compacted}.
+ *       is replaced, so other watch listeners are not delayed unless more than 256 block at the
+ *       same time. A call that takes more than 5 seconds is logged. If a watcher falls so far
+ *       behind that its next changes are compacted, it receives {@link WatchSignal.Compacted}.
  *   <li>Exceptions: an exception ends the watcher. Its last signal is then {@link
  *       WatchSignal.Closed} with that exception as the cause. An exception from the last signal
  *       itself is only logged.
- *   <li>Last call: exactly one {@link WatchSignal.Compacted} or {@link WatchSignal.Closed}. The
- *       store logs a warning for the former, unless the listener is a {@link WatchHandler}.
+ *   <li>Last call: exactly one {@link WatchSignal.Compacted} or {@link WatchSignal.Closed}. An end
+ *       that the application has not requested raises {@link
+ *       io.replistore.api.cluster.Alarm#RECIPE_BLOCKED} until it closes the watcher or watches the
+ *       same range again, unless the listener is a {@link WatchHandler} whose own method for that
+ *       signal returns normally.
  * </ul>
  *
  * <p>In an in-memory store with a manual clock, the listener runs on the thread that made the write

@@ -109,6 +109,11 @@ final class EngineBackend implements Backend {
     return settled(state.hub().registerOwn(range, options, listener));
   }
 
+  @Override
+  public Watcher watchForClient(KeyRange range, WatchOptions options, WatchListener listener) {
+    return settled(state.hub().registerRelay(range, options, listener));
+  }
+
   private Watcher settled(Watcher registered) {
     state.threads().dispatcher().settle();
     return new SettlingWatcher(registered, state.threads().dispatcher());

@@ -30,6 +30,11 @@ public interface Backend {
   /** Opens a watcher for the library, whose listener runs on threads that nothing blocks. */
   Watcher watchOwn(KeyRange range, WatchOptions options, WatchListener listener);
 
+  /** Opens a watcher for a client of the gateway, which the application's must not delay. */
+  default Watcher watchForClient(KeyRange range, WatchOptions options, WatchListener listener) {
+    return watch(range, options, listener);
+  }
+
   /** Whether even a serializable read waits for the network. */
   boolean isRemote();
 

@@ -15,6 +15,7 @@ import io.replistore.core.internal.recipes.runtime.AsyncCalls;
 import io.replistore.core.internal.recipes.runtime.RecipeContext;
 import io.replistore.core.internal.recipes.runtime.RecipeEvents;
 import io.replistore.core.internal.recipes.runtime.RecipeStore;
+import io.replistore.core.internal.recipes.runtime.UnhandledEnds;
 import io.replistore.core.internal.recipes.session.SessionRegistry;
 import io.replistore.core.internal.recipes.view.OpenViews;
 import io.replistore.core.internal.recipes.view.ViewContext;
@@ -71,13 +72,8 @@ public final class Frontend {
     callbackThreads = dependencies.callbacks();
     Callbacks callbacks = Callbacks.ofApplication(callbackThreads);
     calls = backend.calls(callbacks);
-    CompactionWarning warning = new CompactionWarning(dependencies.ticker());
-    watches =
-        new FrontendWatches(
-            backend,
-            (range, options, listener) ->
-                backend.watch(range, options, warning.around(range, listener)),
-            this::views);
+    UnhandledEnds ends = new UnhandledEnds(dependencies.health().blocked(), dependencies.ticker());
+    watches = new FrontendWatches(backend, new ApplicationWatchers(backend, ends), this::views);
 
     Callbacks own = Callbacks.ofLibrary(dependencies.ownCallbacks());
     Watches ownWatches = new FrontendWatches(backend, backend::watchOwn, this::views);
@@ -92,7 +88,7 @@ public final class Frontend {
     sessions =
         new SessionRegistry(
             recipeStore,
-            recipeContext(settings, dependencies, callbacks),
+            recipeContext(settings, dependencies, callbacks, ends),
             settings.sessions(),
             backend.sessionJournal());
     sessions.share(OpenConfigViews.class, dependencies.health().configViews());
@@ -115,7 +111,7 @@ public final class Frontend {
   }
 
   private RecipeContext recipeContext(
-      StoreSettings settings, Dependencies dependencies, Callbacks callbacks) {
+      StoreSettings settings, Dependencies dependencies, Callbacks callbacks, UnhandledEnds ends) {
     StateThreads threads = dependencies.threads();
     RequestTimings timings = dependencies.timings();
     return new RecipeContext(
@@ -138,7 +134,9 @@ public final class Frontend {
         dependencies.health().blocked(),
         dependencies.duties(),
         new RecipeEvents(timings, dependencies.ticker()),
-        backend.renewals());
+        backend.renewals(),
+        threads::callSubscriber,
+        ends);
   }
 
   /** The application's requests. */

@@ -7,12 +7,19 @@ import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
+import io.replistore.api.codec.Codec;
 import io.replistore.api.config.ConfigView;
 import io.replistore.api.coordination.CandidateListener;
 import io.replistore.api.coordination.HeldLock;
 import io.replistore.api.coordination.Leadership;
 import io.replistore.api.coordination.LossReason;
+import io.replistore.api.coordination.Session;
 import io.replistore.api.kv.Op;
+import io.replistore.api.topic.Topic;
+import io.replistore.api.topic.TopicBatch;
+import io.replistore.api.topic.TopicGap;
+import io.replistore.api.topic.TopicListener;
+import io.replistore.api.topic.TopicStart;
 import io.replistore.api.view.LiveView;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.OwnThread;
@@ -140,6 +147,46 @@ class BlockedApplicationTest {
     transfer(store);
     Revision last = store.kv().put("out", "1").revision();
     assertThat(view.await(last)).succeedsWithin(TIMEOUT);
+  }
+
+  @Test
+  void recipes_watchListenersAndSubscribersBlockAllTheirThreads_continue() {
+    ReplicatedStore part = store.namespace("part/");
+    ConfigView<Boolean> frozen = part.coordination().config("/c/", v -> v.flag("frozen", false));
+    Topic<String> topic = part.coordination().topic("t", Codec.utf8());
+    topic.publish("kept");
+    TopicListener<String> subscriber =
+        new TopicListener<>() {
+          @Override
+          public void onMessages(TopicBatch<String> batch) {
+            block();
+          }
+
+          @Override
+          public void onGap(TopicGap gap) {}
+        };
+    int threads = 2 + ElasticPool.BLOCKED_MAX;
+    for (int i = 0; i < threads; i++) {
+      topic.subscribe(TopicStart.oldest(), subscriber);
+      store.watch().key("hold", signal -> block());
+    }
+    store.kv().put("hold", "");
+    awaitBlocked(threads);
+
+    CompletableFuture<Boolean> seen = new CompletableFuture<>();
+    part.watch().view(KeyRange.prefix("/c/")).addListener(update -> seen.complete(true));
+    CompletableFuture<Boolean> leads = new CompletableFuture<>();
+    CompletableFuture<LossReason> lost = new CompletableFuture<>();
+    Session session = part.coordination().openSession();
+    session.onLost(lost::complete);
+    part.coordination().election("e").worker(leadership -> leads.complete(true));
+    part.kv().put("/c/frozen", "true");
+    session.close();
+
+    assertThat(seen).succeedsWithin(TIMEOUT);
+    assertThat(leads).succeedsWithin(TIMEOUT);
+    assertThat(lost).succeedsWithin(TIMEOUT);
+    await().atMost(TIMEOUT).until(frozen::value);
   }
 
   @Test

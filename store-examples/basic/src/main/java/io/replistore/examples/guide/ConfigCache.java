@@ -10,9 +10,7 @@ import io.replistore.api.watch.Event;
 import io.replistore.api.watch.WatchHandler;
 import io.replistore.api.watch.WatchSignal;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import org.jspecify.annotations.Nullable;
 
 /** A cache of one prefix that resumes from a checkpoint and reloads after a compaction. */
 public final class ConfigCache implements WatchHandler {
@@ -21,7 +19,6 @@ public final class ConfigCache implements WatchHandler {
   private final ReplicatedStore store;
   private volatile Map<String, String> values;
   private volatile Revision next;
-  private volatile @Nullable Throwable failure;
 
   private ConfigCache(ReplicatedStore store, Map<String, String> values, Revision next) {
     this.store = store;
@@ -63,21 +60,9 @@ public final class ConfigCache implements WatchHandler {
       values = reloaded;
       next = snapshot.revision().next();
       watch();
-    } catch (RuntimeException | InterruptedException e) {
-      failure = e; // Compacted is the last signal, so onClosed is not called
+    } catch (InterruptedException e) {
+      throw new IllegalStateException("interrupted while reloading", e); // raises an alarm
     }
-  }
-
-  @Override
-  public void onClosed(WatchSignal.Closed signal) {
-    if (!signal.isOrderly()) {
-      failure = signal.cause();
-    }
-  }
-
-  /** Why the cache is no longer updated; empty while it is. Report this in a health check. */
-  public Optional<Throwable> failure() {
-    return Optional.ofNullable(failure);
   }
 
   /** A copy of the cached values. */

@@ -7,8 +7,8 @@ import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.StoreLimits;
+import io.replistore.api.cluster.Alarm;
 import io.replistore.api.error.IndeterminateException;
-import io.replistore.api.error.ResponseTooLargeException;
 import io.replistore.api.view.LiveView;
 import io.replistore.core.testing.TestStore;
 import java.time.Duration;
@@ -74,7 +74,7 @@ class WatchesFaultsTest {
     store.kv().put("/config/rate", "200");
 
     assertThat(cache.values()).isEqualTo(Map.of("/config/rate", "200"));
-    assertThat(cache.failure()).isEmpty();
+    assertThat(store.status().alarms()).doesNotContain(Alarm.RECIPE_BLOCKED);
   }
 
   @Test
@@ -94,13 +94,13 @@ class WatchesFaultsTest {
   void cache_reloadFails_reportsTheFailure() {
     StoreLimits limits = StoreLimits.builder().responseBytesMax(2 << 20).build();
     try (TestStore small = TestStore.open(o -> o.limits(limits))) {
-      ConfigCache cache = ConfigCache.resume(small.store(), Map.of(), Revision.ZERO);
+      ConfigCache.resume(small.store(), Map.of(), Revision.ZERO);
 
       small.compactBehindWatchers(other ->
           List.of("a", "b", "c")
               .forEach(name -> other.kv().put("/config/" + name, "x".repeat(1 << 20))));
 
-      assertThat(cache.failure()).containsInstanceOf(ResponseTooLargeException.class);
+      assertThat(small.store().status().alarms()).contains(Alarm.RECIPE_BLOCKED);
     }
   }
 }

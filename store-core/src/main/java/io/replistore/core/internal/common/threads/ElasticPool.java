@@ -47,7 +47,7 @@ public final class ElasticPool extends DaemonPool {
   /**
    * How long a RUNNABLE thread may stay in one task before it counts as blocked. Such a thread is
    * normally using the CPU, and more threads would only compete with it, but it may also be waiting
-   * in native code.
+   * in a native library.
    */
   private static final long BUSY_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
 
@@ -199,10 +199,12 @@ public final class ElasticPool extends DaemonPool {
     int busy = 0;
     int blocked = 0;
     boolean mayReport = mayReport(now);
+    // A stack is expensive to read, and matters only if another thread could take a task.
+    boolean readsStacks = !getQueue().isEmpty() && getCorePoolSize() < size + BLOCKED_MAX;
     for (Worker worker : workers()) {
       long nanos = worker.progress().check(now, LONG_NANOS);
       busy += worker.progress().isBusy() ? 1 : 0;
-      blocked += isBlocked(worker, nanos, now) ? 1 : 0;
+      blocked += isBlocked(worker, nanos, now, readsStacks) ? 1 : 0;
       if (mayReport && worker.progress().takeReport(nanos)) {
         slow.add(worker);
       }
@@ -233,10 +235,12 @@ public final class ElasticPool extends DaemonPool {
   }
 
   /** Many short calls starve the queued tasks just as one long call does. */
-  private static boolean isBlocked(Worker worker, long callNanos, long now) {
+  private static boolean isBlocked(Worker worker, long callNanos, long now, boolean readsStack) {
     boolean isWaiting = callNanos > 0 && worker.getState() != Thread.State.RUNNABLE;
     ThreadActivity progress = worker.progress();
-    return isWaiting || (progress.isBusy() && progress.taskNanos(now) > BUSY_NANOS_MAX);
+    return isWaiting
+        || (progress.isBusy() && progress.taskNanos(now) > BUSY_NANOS_MAX)
+        || (callNanos > 0 && readsStack && StackInspector.isInIo(worker));
   }
 
   /** Grows immediately, and shrinks after being too large for a while. */

@@ -9,7 +9,18 @@ public final class StackInspector {
     "io.replistore.api.", "io.replistore.core.", "io.replistore.raft."
   };
 
+  private static final String[] OF_IO = {"sun.nio.ch.", "java.net."};
+
   private StackInspector() {}
+
+  /**
+   * Whether {@code thread} waits for a socket, a channel or DNS, which leaves it {@code RUNNABLE}.
+   * Other native code, such as a scan of RocksDB, uses the CPU.
+   */
+  static boolean isInIo(Thread thread) {
+    StackTraceElement[] frames = thread.getStackTrace();
+    return frames.length > 0 && frames[0].isNativeMethod() && isOf(frames[0], OF_IO);
+  }
 
   /**
    * Whether {@code thread} is exiting the JVM. It then waits for the shutdown hooks, which may be

@@ -11,9 +11,9 @@ import java.util.concurrent.ExecutorService;
  * The clock and the pools of a store, replicated or not. Pool threads start on demand and exit when
  * idle.
  *
- * <p>Application code runs only on the listener, catchup, events and callback pools, which replace
- * blocked threads. They are separate because a listener may wait for a future, and because a
- * backlog of watch events must not delay futures or the news of lost leadership.
+ * <p>Application code runs only on the listener, catchup, recipe, events and callback pools, which
+ * replace blocked threads. They are separate because a listener may wait for a future, and because
+ * watch listeners must not delay futures, configurations, the news of a loss or a member's clients.
  */
 public final class StoreThreads implements AutoCloseable {
   private final Runnable gate;
@@ -43,10 +43,23 @@ public final class StoreThreads implements AutoCloseable {
     callbacks = new ElasticPool(prefix + "callback", 2, ticker, gate);
     ElasticPool listeners = new ElasticPool(prefix + "listener", 2, ticker, gate);
     ElasticPool catchUp = new ElasticPool(prefix + "catchup", 1, ticker, gate);
+    ElasticPool recipes = new ElasticPool(prefix + "recipe", 2, ticker, gate);
+    ElasticPool relays = new ElasticPool(prefix + "relay", 2, ticker, gate);
+    ElasticPool relayCatchUp = new ElasticPool(prefix + "relay-catchup", 1, ticker, gate);
     ExecutorService background = DaemonThreads.pool(prefix + "background", readers, gate);
     ExecutorService compaction = DaemonThreads.pool(prefix + "compaction", 1, gate);
-    ofState = new StateThreads(Dispatcher.on(dispatch), background, compaction, listeners, catchUp);
-    elastic = List.of(events, listeners, catchUp, callbacks, dispatch);
+    ofState =
+        new StateThreads(
+            Dispatcher.on(dispatch),
+            background,
+            compaction,
+            recipes,
+            listeners,
+            catchUp,
+            relays,
+            relayCatchUp);
+    elastic =
+        List.of(events, recipes, listeners, catchUp, relays, relayCatchUp, callbacks, dispatch);
     fixed = List.of(background, compaction);
   }
 

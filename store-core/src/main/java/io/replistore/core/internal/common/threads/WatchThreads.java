@@ -14,6 +14,8 @@ import java.util.concurrent.Executor;
  * @param ownBehind runs library handlers that are far behind
  * @param listeners runs application listeners
  * @param listenersBehind runs application listeners that are far behind
+ * @param relays runs the gateway's handlers, which do not block, but may be very many
+ * @param relaysBehind runs the gateway's handlers that are far behind
  * @param callerRuns whether turns run only on threads that call into the store
  */
 public record WatchThreads(
@@ -21,4 +23,6 @@ public record WatchThreads(
     Executor ownBehind,
     Executor listeners,
     Executor listenersBehind,
+    Executor relays,
+    Executor relaysBehind,
     boolean callerRuns) {}

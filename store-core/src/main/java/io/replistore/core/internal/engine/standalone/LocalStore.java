@@ -151,8 +151,7 @@ public final class LocalStore {
   }
 
   private Replication newReplication() {
-    Executor listeners =
-        threads.<Executor>map(t -> t.ofState().listeners()).orElse(this::callInline);
+    Executor listeners = threads.<Executor>map(StoreThreads::events).orElse(this::callInline);
     LeaseAuthority leases =
         new LessorAuthority(state, lessor, () -> new Term(LocalLog.TERM), this::runAndSettle);
     return new Replication(

@@ -2,7 +2,6 @@ package io.replistore.core.internal.frontend.scope;
 
 import io.replistore.api.KeyRange;
 import io.replistore.api.StoredList;
-import io.replistore.api.internal.CompactionAware;
 import io.replistore.api.view.LiveView;
 import io.replistore.api.view.ViewOptions;
 import io.replistore.api.watch.Event;
@@ -12,6 +11,7 @@ import io.replistore.api.watch.WatchOptions;
 import io.replistore.api.watch.WatchSignal;
 import io.replistore.api.watch.Watcher;
 import io.replistore.api.watch.Watches;
+import io.replistore.core.internal.recipes.runtime.ForwardingListener;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
@@ -22,15 +22,14 @@ record NamespacedWatches(Watches watches, KeyPrefix prefix, NamespacedResponses 
   @Override
   public Watcher watch(
       KeyRange range, UnaryOperator<WatchOptions> options, WatchListener listener) {
-    return new NamespacedWatcher(watches.watch(prefix.whole(range), options, own(listener)), range);
+    return own(watches.watch(prefix.whole(range), options, own(listener)), range);
   }
 
   @Override
   public SnapshotAndWatch snapshotAndWatch(
       KeyRange range, UnaryOperator<WatchOptions> options, WatchListener listener) {
     SnapshotAndWatch both = watches.snapshotAndWatch(prefix.whole(range), options, own(listener));
-    return new SnapshotAndWatch(
-        responses.range(both.snapshot()), new NamespacedWatcher(both.watcher(), range));
+    return new SnapshotAndWatch(responses.range(both.snapshot()), own(both.watcher(), range));
   }
 
   @Override
@@ -38,10 +37,13 @@ record NamespacedWatches(Watches watches, KeyPrefix prefix, NamespacedResponses 
     return new NamespacedView(watches.view(prefix.whole(range), options), range, prefix);
   }
 
+  private static Watcher own(Watcher watcher, KeyRange range) {
+    return new ForwardingWatcher(watcher, range, () -> {});
+  }
+
   private WatchListener own(WatchListener listener) {
     Objects.requireNonNull(listener, "listener");
-    WatchListener translating = signal -> listener.onSignal(own(signal));
-    return CompactionAware.test(listener) ? (CompactionAware) translating::onSignal : translating;
+    return new ForwardingListener(listener, signal -> listener.onSignal(own(signal)));
   }
 
   private WatchSignal own(WatchSignal signal) {
@@ -54,32 +56,5 @@ record NamespacedWatches(Watches watches, KeyPrefix prefix, NamespacedResponses 
     return events instanceof StoredList<Event> stored
         ? stored.mapped(prefix::own)
         : events.stream().map(prefix::own).toList();
-  }
-
-  private record NamespacedWatcher(Watcher watcher, KeyRange range) implements Watcher {
-    @Override
-    public void requestProgress() {
-      watcher.requestProgress();
-    }
-
-    @Override
-    public void suspend() {
-      watcher.suspend();
-    }
-
-    @Override
-    public void resume() {
-      watcher.resume();
-    }
-
-    @Override
-    public boolean isEnded() {
-      return watcher.isEnded();
-    }
-
-    @Override
-    public void close() {
-      watcher.close();
-    }
   }
 }

@@ -23,6 +23,7 @@ import io.replistore.api.kv.TxnResult;
 import io.replistore.api.view.ViewOptions;
 import io.replistore.api.watch.WatchOptions;
 import io.replistore.api.watch.Watcher;
+import io.replistore.core.internal.recipes.runtime.ForwardingListener;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -142,7 +143,12 @@ public final class StoreKeySpace<K, V> implements KeySpace<K, V> {
 
   @Override
   public Watcher watch(UnaryOperator<WatchOptions> options, KeySpaceWatcher<K, V> watcher) {
-    return store.watch().watch(range(), options, new DecodingHandler<>(coding, watcher));
+    return store
+        .watch()
+        .watch(
+            range(),
+            options,
+            new ForwardingListener(watcher, new DecodingHandler<>(coding, watcher)));
   }
 
   @Override

@@ -2,7 +2,6 @@ package io.replistore.core.internal.recipes.runtime;
 
 import io.replistore.api.KeyRange;
 import io.replistore.api.error.StoreException;
-import io.replistore.api.internal.CompactionAware;
 import io.replistore.api.watch.WatchHandler;
 import io.replistore.api.watch.WatchOptions;
 import io.replistore.api.watch.WatchSignal;
@@ -100,7 +99,8 @@ public final class ListWatch {
       return;
     }
     AtomicReference<@Nullable Watcher> holder = current;
-    Watcher started = watches.get().watch(range, o -> options, (CompactionAware) this::onSignal);
+    Watcher started =
+        watches.get().watch(range, o -> options, new ForwardingListener(handler, this::onSignal));
     holder.set(started);
     if (closed) {
       started.close(); // close() may not have seen it

@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 /**
  * What recipes need besides a store.
  *
- * @param listeners calls application listeners, which may block
+ * @param listeners calls the listeners of recipes, which may block
  * @param own runs the library's own tasks
  * @param async completes the futures that the application receives
  * @param ticker the clock for renewals and timeouts
@@ -29,6 +29,8 @@ import java.util.function.Supplier;
  * @param duties where recipes report their cleanup
  * @param events where recipes report losses and other events
  * @param renewals the store's lease clock, if sessions can reach it without a request
+ * @param subscribers calls the listeners of topics, on the threads of watch listeners
+ * @param ends where subscriptions report their end
  */
 public record RecipeContext(
     Executor listeners,
@@ -45,7 +47,9 @@ public record RecipeContext(
     BlockedRecipes blocked,
     Duties duties,
     RecipeEvents events,
-    LocalRenewals renewals) {
+    LocalRenewals renewals,
+    Executor subscribers,
+    UnhandledEnds ends) {
 
   /** A context that reports its events to the timings of {@code async}. */
   public RecipeContext(
@@ -77,11 +81,13 @@ public record RecipeContext(
         blocked,
         duties,
         new RecipeEvents(async.timings(), ticker),
-        LocalRenewals.NONE);
+        LocalRenewals.NONE,
+        listeners,
+        new UnhandledEnds(blocked, ticker));
   }
 
   /**
-   * Runs a task that blocks, on the listener or the callback threads, whichever is free first.
+   * Runs a task that blocks, on the recipe or the callback threads, whichever is free first.
    * Application code that waits for the task may occupy all threads of either pool.
    */
   public void runBlocking(Runnable task) {

@@ -16,6 +16,7 @@ import io.replistore.api.topic.TopicSubscription;
 import io.replistore.core.internal.recipes.runtime.RecipeContext;
 import io.replistore.core.internal.recipes.runtime.RecipeStore;
 import io.replistore.core.internal.recipes.runtime.RevisionStamps;
+import io.replistore.core.internal.recipes.runtime.UnhandledEnds;
 import io.replistore.core.internal.recipes.session.RecipeKind;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +28,7 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class StoreTopic<T> implements Topic<T> {
   private final String name;
   private final ReplicatedStore store;
+  private final Bytes namespace;
   private final TopicKeys keys;
   private final Codec<T> codec;
   private final RecipeContext context;
@@ -53,6 +55,7 @@ public final class StoreTopic<T> implements Topic<T> {
       RecipeContext context) {
     this.name = name;
     this.store = store;
+    this.namespace = recipeStore.prefix();
     this.keys = new TopicKeys(RecipeKind.TOPIC.keys(name).directory());
     this.codec = Objects.requireNonNull(codec, "codec");
     this.context = context;
@@ -97,14 +100,17 @@ public final class StoreTopic<T> implements Topic<T> {
 
   @Override
   public TopicSubscription subscribe(TopicStart start, TopicListener<T> listener) {
-    TopicFeed<T> feed =
-        new TopicFeed<>(store, keys, codec, context, Objects.requireNonNull(listener, "listener"));
+    Objects.requireNonNull(listener, "listener");
+    UnhandledEnds.Delivery delivery =
+        context.ends().add(TopicFeed.KIND, namespace, keys.messages());
+    TopicFeed<T> feed = new TopicFeed<>(store, keys, codec, context, listener, delivery);
     store.status(); // checks that the store is open
     switch (Objects.requireNonNull(start, "start")) {
       case TopicStart.Now _ -> feed.startNow();
       case TopicStart.From(var revision) -> feed.startAt(revision);
       case TopicStart.Oldest _ -> feed.startAtOldest();
     }
+    delivery.onOpened();
     return feed;
   }
 }

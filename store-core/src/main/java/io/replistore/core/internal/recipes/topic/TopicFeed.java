@@ -12,6 +12,7 @@ import io.replistore.api.error.UnavailableException;
 import io.replistore.api.error.UndecodableException;
 import io.replistore.api.error.UndecodableException.Part;
 import io.replistore.api.internal.ApplicationFailures;
+import io.replistore.api.internal.Log;
 import io.replistore.api.topic.Message;
 import io.replistore.api.topic.TopicBatch;
 import io.replistore.api.topic.TopicGap;
@@ -20,12 +21,16 @@ import io.replistore.api.topic.TopicSubscription;
 import io.replistore.api.watch.Event;
 import io.replistore.api.watch.WatchOptions;
 import io.replistore.api.watch.WatchSignal;
+import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.threads.ListenerCall;
 import io.replistore.core.internal.common.threads.Tasks;
+import io.replistore.core.internal.common.time.LogThrottle;
 import io.replistore.core.internal.recipes.runtime.BlockedRecipes;
 import io.replistore.core.internal.recipes.runtime.ListWatch;
 import io.replistore.core.internal.recipes.runtime.RecipeContext;
 import io.replistore.core.internal.recipes.runtime.RequestFailures;
+import io.replistore.core.internal.recipes.runtime.UnhandledEnds;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -45,6 +50,10 @@ import org.jspecify.annotations.Nullable;
  * other objects are called.
  */
 final class TopicFeed<T> implements TopicSubscription, ListWatch.Handler {
+  static final String KIND = "a subscription to";
+
+  private static final Log log = Slf4jLog.of(TopicFeed.class);
+
   private final ReplicatedStore store;
   private final TopicKeys keys;
   private final Codec<T> codec;
@@ -52,6 +61,8 @@ final class TopicFeed<T> implements TopicSubscription, ListWatch.Handler {
   private final TopicListener<T> listener;
   private final ListWatch listWatch;
   private final BlockedRecipes.Status status;
+  private final UnhandledEnds.Delivery delivery;
+  private final LogThrottle warnings;
 
   /** The revision from which to look for the next message. Written by the delivering thread. */
   private volatile Revision next;
@@ -84,13 +95,16 @@ final class TopicFeed<T> implements TopicSubscription, ListWatch.Handler {
       TopicKeys keys,
       Codec<T> codec,
       RecipeContext context,
-      TopicListener<T> listener) {
+      TopicListener<T> listener,
+      UnhandledEnds.Delivery delivery) {
     this.store = store;
     this.keys = keys;
     this.codec = codec;
     this.context = context;
     this.listener = listener;
-    this.status = context.blocked().add("a subscription to", keys.messages());
+    this.status = context.blocked().add(KIND, keys.messages());
+    this.delivery = delivery;
+    this.warnings = new LogThrottle(context.ticker()::nanos, Duration.ofMinutes(1));
     this.next = Revision.ZERO;
     this.epoch = context.epoch().getAsLong();
     this.listWatch = new ListWatch(store::watch, keys.messages(), context.ticker(), this);
@@ -168,12 +182,13 @@ final class TopicFeed<T> implements TopicSubscription, ListWatch.Handler {
 
   /** Keeps the listener's last call off the ticker's thread. */
   private void endLater(@Nullable Throwable cause) {
-    Tasks.executeOrRetry(context.listeners(), context.ticker(), () -> end(cause), () -> end(cause));
+    Tasks.executeOrRetry(
+        context.subscribers(), context.ticker(), () -> end(cause), () -> end(cause));
   }
 
   private void submit(Runnable task) {
     Tasks.executeOrRetry(
-        context.listeners(), context.ticker(), () -> runOrEnd(task), () -> end(null));
+        context.subscribers(), context.ticker(), () -> runOrEnd(task), () -> end(null));
   }
 
   private void runOrEnd(Runnable task) {
@@ -266,7 +281,7 @@ final class TopicFeed<T> implements TopicSubscription, ListWatch.Handler {
       try {
         messages.add(new Message<>(decode(entry), entry.modRevision()));
       } catch (UndecodableException e) {
-        listener.onUndecodable(e, entry.modRevision());
+        skip(e, entry.modRevision(), messages);
       }
     }
     if (!messages.isEmpty()) {
@@ -275,6 +290,25 @@ final class TopicFeed<T> implements TopicSubscription, ListWatch.Handler {
     KeyValue newest = entries.getLast();
     last = new ResumePoint.LastMessage(newest.key(), newest.createRevision());
     next = covered.next();
+  }
+
+  /** Delivers earlier revisions first, because a listener may save its position at a gap. */
+  private void skip(UndecodableException failure, Revision revision, List<Message<T>> pending) {
+    int count = pending.size();
+    while (count > 0 && pending.get(count - 1).revision().equals(revision)) {
+      count--;
+    }
+    if (count > 0) {
+      List<Message<T>> earlier = pending.subList(0, count);
+      Revision covered = earlier.getLast().revision();
+      listener.onMessages(new TopicBatch<>(earlier, covered));
+      earlier.clear();
+      next = covered.next();
+    }
+    if (warnings.isDue()) {
+      log.warn("a topic message cannot be decoded revision={}", revision, failure);
+    }
+    listener.onUndecodable(failure, revision);
   }
 
   private T decode(KeyValue entry) {
@@ -292,7 +326,13 @@ final class TopicFeed<T> implements TopicSubscription, ListWatch.Handler {
     ended = true;
     listWatch.close();
     status.close();
-    ListenerCall.run("a topic listener", () -> listener.onClosed(cause));
+    Runnable lastCall = () -> listener.onClosed(cause);
+    ListenerCall.run("a topic listener", cause == null ? lastCall : () -> fail(cause, lastCall));
+  }
+
+  private void fail(Throwable cause, Runnable lastCall) {
+    boolean handles = UnhandledEnds.overridesOnClosed(listener, TopicListener.class);
+    delivery.end(StoreException.describe(cause), handles, lastCall);
   }
 
   @Override
@@ -302,6 +342,7 @@ final class TopicFeed<T> implements TopicSubscription, ListWatch.Handler {
 
   @Override
   public void close() {
+    delivery.close();
     listWatch.close();
     status.close();
   }

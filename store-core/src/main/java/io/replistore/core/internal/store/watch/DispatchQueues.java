@@ -29,6 +29,7 @@ final class DispatchQueues {
   private final List<DispatchQueue> queues;
   private final Lane own;
   private final Lane listeners;
+  private final Lane relays;
   private final boolean callerRuns;
 
   /**
@@ -45,7 +46,7 @@ final class DispatchQueues {
     }
   }
 
-  /** Creates queues in which application listeners may hold {@code pageBytesMax} of history. */
+  /** Creates queues in which listeners and relays may each hold {@code pageBytesMax} of history. */
   DispatchQueues(WatchThreads threads, Ticker ticker, long pageBytesMax) {
     IdentityHashMap<Executor, DispatchQueue> made = new IdentityHashMap<>();
     // Library handlers do not block, so few run at a time. A handler must not wait for an
@@ -54,6 +55,8 @@ final class DispatchQueues {
     CatchUpBudget limited = new CatchUpBudget(pageBytesMax);
     own = lane(threads.own(), threads.ownBehind(), unlimited, ticker, made);
     listeners = lane(threads.listeners(), threads.listenersBehind(), limited, ticker, made);
+    CatchUpBudget ofRelays = new CatchUpBudget(pageBytesMax);
+    relays = lane(threads.relays(), threads.relaysBehind(), ofRelays, ticker, made);
     queues = List.copyOf(made.values());
     callerRuns = threads.callerRuns();
   }
@@ -76,6 +79,10 @@ final class DispatchQueues {
 
   Lane listeners() {
     return listeners;
+  }
+
+  Lane relays() {
+    return relays;
   }
 
   /** Dispatches the turns of all ready watchers. The caller must not hold a lock. */

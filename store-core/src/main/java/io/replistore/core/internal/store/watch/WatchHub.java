@@ -104,6 +104,11 @@ public final class WatchHub implements AutoCloseable {
     return register(range, options, handler, lanes.own());
   }
 
+  /** Like {@link #register}, for a handler of the gateway, which never blocks. */
+  public Watcher registerRelay(KeyRange range, WatchOptions options, WatchListener handler) {
+    return register(range, options, handler, lanes.relays());
+  }
+
   /**
    * Adds a watcher of the application. Any thread; does not block.
    *

@@ -6,6 +6,9 @@ import static org.awaitility.Awaitility.await;
 import io.replistore.core.internal.common.time.Deadline;
 import io.replistore.core.time.ManualTicker;
 import io.replistore.core.time.Ticker;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.Pipe;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -15,6 +18,8 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import java.util.zip.Deflater;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -99,6 +104,59 @@ class ElasticPoolTest {
     advanceUntil(ran::isDone);
 
     assertThat(blocked).hasValue(5);
+  }
+
+  /** A thread that waits for a pipe is RUNNABLE, as with a socket. */
+  @Test
+  void execute_everyThreadWaitsForAChannel_runsOnAnotherAtOnce() throws IOException {
+    Pipe pipe = Pipe.open();
+    try (Pipe.SourceChannel source = pipe.source();
+        Pipe.SinkChannel _ = pipe.sink()) {
+      ElasticPool single = new ElasticPool("channel-test", 1, ticker, () -> {});
+      var _ = single.submit(() -> source.read(ByteBuffer.allocate(1)));
+      await().until(() -> single.workers().stream().anyMatch(t -> isIn(t, "read")));
+      CompletableFuture<Void> ran = CompletableFuture.runAsync(() -> {}, single);
+
+      ticker.advance(POLL_INTERVAL.multipliedBy(3));
+
+      single.shutdown();
+      assertThat(ran).succeedsWithin(Duration.ofSeconds(30));
+    }
+  }
+
+  private static boolean isIn(Thread thread, String nativeMethod) {
+    return Stream.of(thread.getStackTrace())
+        .limit(1)
+        .anyMatch(
+            frame -> frame.isNativeMethod() && frame.getMethodName().startsWith(nativeMethod));
+  }
+
+  /** As a long scan of RocksDB does. */
+  @Test
+  void execute_threadsComputeInNativeCode_startsNoOther() {
+    byte[] input = new byte[1 << 20];
+    AtomicBoolean isOver = new AtomicBoolean();
+    Runnable compress =
+        () -> {
+          try (Deflater deflater = new Deflater()) {
+            byte[] output = new byte[input.length];
+            while (!isOver.get()) {
+              deflater.setInput(input);
+              deflater.deflate(output);
+            }
+          }
+        };
+    for (int i = 0; i < 4; i++) {
+      pool.execute(compress);
+    }
+    try {
+      await().until(() -> pool.workers().stream().filter(t -> isIn(t, "deflate")).count() == 2);
+      ticker.advance(POLL_INTERVAL.multipliedBy(20));
+
+      assertThat(pool.getCorePoolSize()).isEqualTo(2);
+    } finally {
+      isOver.set(true);
+    }
   }
 
   @Test

@@ -8,6 +8,7 @@ import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
+import io.replistore.api.cluster.Alarm;
 import io.replistore.api.codec.Codec;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.InvalidDurationException;
@@ -274,7 +275,7 @@ public abstract class TopicContract {
   }
 
   @Test
-  void undecodableMessage_throwsAndNamesTheKey() {
+  void undecodableMessage_isReportedWithItsKey() {
     Topic<Long> numbers = store.coordination().topic("orders", Codec.int64());
     List<Object> reported = new CopyOnWriteArrayList<>();
     topic.publish("no number");
@@ -302,11 +303,69 @@ public abstract class TopicContract {
   }
 
   @Test
-  void undecodableMessage_endsASubscriptionThatDoesNotHandleIt() {
-    store.coordination().topic("orders", Codec.bytes()).publish(Bytes.of((byte) 0xff));
+  void undecodableMessage_isAGapAfterTheEarlierRevisions() {
+    Revision first = topic.publish("m1");
+    store
+        .coordination()
+        .topic("orders", Codec.bytes())
+        .publishAll(List.of(Bytes.utf8("m2"), Bytes.of((byte) 0xff)));
     topic.subscribe(TopicStart.oldest(), recorder);
+    awaitNotified("m1", "gap", "m2");
+    publish(3, 3);
+    awaitNotified("m1", "gap", "m2", "m3");
 
-    awaitNotified("closed UndecodableException");
+    Recorder later = new Recorder();
+    topic.subscribe(TopicStart.from(first), later);
+    await().until(() -> later.reported.equals(recorder.reported));
+  }
+
+  @Test
+  void undecodableMessage_listenerRethrows_endsBeforeIt() {
+    Revision first = topic.publish("m1");
+    store.coordination().topic("orders", Codec.bytes()).publish(Bytes.of((byte) 0xff));
+    Recorder strict =
+        new Recorder() {
+          @Override
+          public void onUndecodable(UndecodableException failure, Revision revision) {
+            throw failure;
+          }
+        };
+    TopicSubscription subscription = topic.subscribe(TopicStart.oldest(), strict);
+
+    await().until(() -> strict.reported.equals(List.of("m1", "closed UndecodableException")));
+    assertThat(subscription.resumeFrom()).isEqualTo(first.next());
+    assertThat(isBlocked()).isFalse();
+  }
+
+  private boolean isBlocked() {
+    return store.status().alarms().contains(Alarm.RECIPE_BLOCKED);
+  }
+
+  @Test
+  void unhandledEnd_raisesAnAlarmUntilItIsClosedOrReplaced() {
+    TopicListener<String> failing =
+        new TopicListener<>() {
+          @Override
+          public void onMessages(TopicBatch<String> batch) {
+            throw new IllegalStateException("a listener's own");
+          }
+
+          @Override
+          public void onGap(TopicGap gap) {}
+        };
+    TopicSubscription subscription = topic.subscribe(TopicStart.now(), failing);
+    publish(1, 1);
+    await().until(this::isBlocked);
+    subscription.close();
+    assertThat(isBlocked()).isFalse();
+
+    topic.subscribe(TopicStart.oldest(), failing);
+    await().until(this::isBlocked);
+    Topic<String> other = store.namespace("/other/").coordination().topic("orders", Codec.utf8());
+    other.subscribe(TopicStart.now(), recorder);
+    assertThat(isBlocked()).isTrue();
+    topic.subscribe(TopicStart.now(), recorder);
+    assertThat(isBlocked()).isFalse();
   }
 
   @Test

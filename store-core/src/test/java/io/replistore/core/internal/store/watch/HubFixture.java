@@ -47,7 +47,7 @@ final class HubFixture {
       long waitingBytesMax) {
     return new WatchHub(
         history,
-        new WatchThreads(executor, executor, executor, executor, true),
+        new WatchThreads(executor, executor, executor, executor, executor, executor, true),
         ticker,
         backlogEventsMax,
         Integer.MAX_VALUE,

@@ -22,7 +22,8 @@ class WatchLanesTest {
   private final WatchHub hub =
       new WatchHub(
           history,
-          new WatchThreads(own, ownBehind, listeners, listenersBehind, true),
+          new WatchThreads(
+              own, ownBehind, listeners, listenersBehind, listeners, listenersBehind, true),
           new ManualTicker(),
           100,
           1000,

@@ -58,7 +58,14 @@ final class WatcherIndexTest {
   private HubWatcher add(KeyRange range) {
     DispatchQueues.Lane lane =
         new DispatchQueues(
-                new WatchThreads(Runnable::run, Runnable::run, Runnable::run, Runnable::run, true),
+                new WatchThreads(
+                    Runnable::run,
+                    Runnable::run,
+                    Runnable::run,
+                    Runnable::run,
+                    Runnable::run,
+                    Runnable::run,
+                    true),
                 store.ticker,
                 64L << 20)
             .listeners();

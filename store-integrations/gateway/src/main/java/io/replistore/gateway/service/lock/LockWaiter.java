@@ -4,7 +4,7 @@ import io.replistore.api.Header;
 import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.error.StoreClosedException;
-import io.replistore.api.internal.CompactionAware;
+import io.replistore.api.internal.RelayListener;
 import io.replistore.api.kv.RangeResult;
 import io.replistore.api.watch.WatchSignal;
 import io.replistore.api.watch.Watcher;
@@ -89,7 +89,7 @@ final class LockWaiter extends CompletableFuture<Header> {
               .watch(
                   KeyRange.single(other.key()),
                   o -> o.withoutPuts().from(before.revision().next()),
-                  (CompactionAware) change::complete);
+                  (RelayListener) change::complete);
       watcher = opened;
       if (isDone()) {
         clean();

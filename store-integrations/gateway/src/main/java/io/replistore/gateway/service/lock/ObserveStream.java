@@ -4,7 +4,7 @@ import io.replistore.api.KeyValue;
 import io.replistore.api.Revision;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
-import io.replistore.api.internal.CompactionAware;
+import io.replistore.api.internal.RelayListener;
 import io.replistore.api.kv.RangeResult;
 import io.replistore.api.watch.WatchSignal;
 import io.replistore.api.watch.Watcher;
@@ -104,7 +104,7 @@ final class ObserveStream implements Call.Requests<LeaderRequest> {
   private void watch(KeyQueue queue) {
     if (needsWatcher) {
       needsWatcher = false;
-      CompactionAware listener = signal -> on(signal, queue);
+      RelayListener listener = signal -> on(signal, queue);
       watcher = caller.store().watch().watch(queue.range(), o -> o, listener);
       if (isClosed) {
         onClosed();

@@ -7,6 +7,7 @@ import io.replistore.api.StoredList;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.RelayListener;
 import io.replistore.api.watch.WatchHandler;
 import io.replistore.api.watch.WatchOptions;
 import io.replistore.api.watch.WatchSignal;
@@ -187,7 +188,7 @@ final class ClientWatch {
   }
 
   /** One of this watch's successive watchers. */
-  private final class WatchSegment implements WatchHandler {
+  private final class WatchSegment implements WatchHandler, RelayListener {
     private final ReplicatedStore store;
     private final WatchCreateRequest request;
     private final Revision start;

@@ -4,8 +4,8 @@ import io.replistore.api.KeyRange;
 import io.replistore.api.Revision;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.api.error.StoreException;
-import io.replistore.api.internal.CompactionAware;
 import io.replistore.api.internal.Log;
+import io.replistore.api.watch.WatchListener;
 import io.replistore.api.watch.Watcher;
 import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.recipes.job.Failures;
@@ -76,7 +76,7 @@ final class RerunRequests {
     }
     // The end of the watch also leads back to polling, so the watch needs no recovery either.
     AtomicBoolean isOpen = new AtomicBoolean(true);
-    CompactionAware listener =
+    WatchListener listener =
         signal -> {
           if (isOpen.get()) {
             emptyAtRevision = -1;
