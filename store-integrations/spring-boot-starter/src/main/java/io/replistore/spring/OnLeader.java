@@ -102,9 +102,10 @@ import java.lang.annotation.Target;
 public @interface OnLeader {
   /**
    * The name of the election, which may contain <code>${...}</code> placeholders. Methods with the
-   * same name run on the same instance.
+   * same name run on the same instance, even if they belong to different applications that share
+   * the store. Without a name, the start fails.
    */
-  String value() default "default";
+  String value() default "";
 
   /**
    * How long after its due time a run may still start if a crash or an outage has prevented or

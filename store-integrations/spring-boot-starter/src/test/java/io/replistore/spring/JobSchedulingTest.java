@@ -49,7 +49,7 @@ class JobSchedulingTest {
 
   static class Daily {
     @Scheduled(fixedDelayString = "1d", scheduler = "${scheduler:}")
-    @OnLeader(catchUp = "${catch-up:}")
+    @OnLeader(value = "default", catchUp = "${catch-up:}")
     void run() {
       note();
     }
@@ -130,7 +130,7 @@ class JobSchedulingTest {
   static class AsyncJob {
     @Async
     @Scheduled(fixedRateString = "1d")
-    @OnLeader
+    @OnLeader("default")
     public void run() {
       note();
     }
@@ -157,7 +157,7 @@ class JobSchedulingTest {
   }
 
   static class Unscheduled {
-    @OnLeader(catchUp = "1h")
+    @OnLeader(value = "default", catchUp = "1h")
     void run() {}
   }
 

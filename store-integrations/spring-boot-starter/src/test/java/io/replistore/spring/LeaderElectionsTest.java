@@ -309,7 +309,7 @@ class LeaderElectionsTest {
   @Configuration(proxyBeanMethods = false)
   static class WithResult {
     static class Job {
-      @OnLeader
+      @OnLeader("default")
       int count() {
         return 1;
       }
@@ -322,17 +322,17 @@ class LeaderElectionsTest {
   }
 
   static class PrivateJob {
-    @OnLeader
+    @OnLeader("default")
     private void run() {}
   }
 
   static class StaticJob {
-    @OnLeader
+    @OnLeader("default")
     static void run() {}
   }
 
   static class FinalJob {
-    @OnLeader
+    @OnLeader("default")
     final void run() {}
   }
 
@@ -347,6 +347,52 @@ class LeaderElectionsTest {
                 .getFailure()
                 .rootCause()
                 .hasMessageStartingWith("@OnLeader needs a method that a proxy can override"));
+  }
+
+  static class UnnamedJob {
+    @OnLeader
+    void run() {}
+  }
+
+  @Test
+  void onLeader_withoutAName_failsTheStart_alsoInABeanWithoutAProxy() {
+    var runner = ReplistoreAutoConfigurationTest.MEMORY;
+    for (var application :
+        List.of(
+            runner.withBean(UnnamedJob.class),
+            runner.withInitializer(
+                context -> context.getBeanFactory().registerSingleton("job", new UnnamedJob())))) {
+      application.run(context ->
+          assertThat(context)
+              .getFailure()
+              .hasStackTraceContaining("@OnLeader needs the name of an election")
+              .hasStackTraceContaining("@OnLeader(\"default\")")
+              .hasStackTraceContaining("UnnamedJob.run()"));
+    }
+  }
+
+  static class DefaultJob {
+    @OnLeader("default")
+    void run(Runnable work) {
+      work.run();
+    }
+  }
+
+  @Test
+  void onLeader_namedDefault_leadsTheElectionOfThatName() {
+    ReplistoreAutoConfigurationTest.MEMORY
+        .withBean(DefaultJob.class)
+        .run(context -> {
+          ReplicatedStore own = context.getBean(ReplicatedStore.class);
+          LeaderElections elections = context.getBean(LeaderElections.class);
+
+          context
+              .getBean(DefaultJob.class)
+              .run(
+                  () -> own.txn().when(elections.guard("default")).then(Op.put("k", "v")).commit());
+
+          assertThat(own.kv().get("k").exists()).isTrue();
+        });
   }
 
   @Test

@@ -81,7 +81,7 @@ class OnLeaderPlacementTest {
 
   static class Cron {
     @Scheduled(cron = "${cron:0 0 0 29 2 *}")
-    @OnLeader
+    @OnLeader("default")
     public void job() {
       runs.add(this);
     }
@@ -149,7 +149,7 @@ class OnLeaderPlacementTest {
 
   static class AfterSingletons implements SmartInitializingSingleton {
     @Override
-    @OnLeader
+    @OnLeader("default")
     public void afterSingletonsInstantiated() {
       runs.add(this);
     }
@@ -172,7 +172,7 @@ class OnLeaderPlacementTest {
 
   static class Needed {
     @EventListener(ContextRefreshedEvent.class)
-    @OnLeader
+    @OnLeader("default")
     public void migrate() {
       runs.add(this);
     }
@@ -255,7 +255,7 @@ class OnLeaderPlacementTest {
 
   static class Initializing implements InitializingBean {
     @Override
-    @OnLeader
+    @OnLeader("default")
     public void afterPropertiesSet() {
       runs.add(this);
     }
@@ -263,7 +263,7 @@ class OnLeaderPlacementTest {
 
   static class Disposable implements DisposableBean {
     @Override
-    @OnLeader
+    @OnLeader("default")
     public void destroy() {
       runs.add(this);
     }
@@ -308,7 +308,7 @@ class OnLeaderPlacementTest {
 
   static class NeededAndScheduled extends Needed {
     @Scheduled(cron = "0 0 0 29 2 *")
-    @OnLeader
+    @OnLeader("default")
     public void job() {}
   }
 

@@ -404,7 +404,7 @@ class OnPartitionsTest {
   }
 
   static class Both {
-    @OnLeader
+    @OnLeader("default")
     @OnPartitions(name = "a", count = 1)
     void run(HeldPartition partition) {}
   }

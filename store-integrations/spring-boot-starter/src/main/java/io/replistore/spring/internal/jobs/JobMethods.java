@@ -114,7 +114,7 @@ final class JobMethods {
     return target == null ? bean : unproxied(target);
   }
 
-  /** Rejects a method that a proxy cannot skip, or cannot call for each partition. */
+  /** Rejects a method without an election, or that a proxy cannot skip or call per partition. */
   static void check(Method method, Class<?> type) {
     require(
         method.getReturnType() == void.class,
@@ -124,6 +124,7 @@ final class JobMethods {
         isOverridable(method, type),
         method,
         "a method that a proxy can override, so none that is private, static or final");
+    requireName(method);
     if (annotationOf(method) instanceof OnPartitions partitions) {
       require(
           !AnnotatedElementUtils.hasAnnotation(method, OnLeader.class),
@@ -138,6 +139,14 @@ final class JobMethods {
           method,
           "a count from 1 to " + PartitionGroup.COUNT_MAX + ", not " + partitions.count());
     }
+  }
+
+  static void requireName(Method method) {
+    require(
+        !(annotationOf(method) instanceof OnLeader leader && leader.value().isEmpty()),
+        method,
+        "the name of an election, such as @OnLeader(\"billing\"). If a deployed version has no"
+            + " name here, write @OnLeader(\"default\") to keep its election and its recorded runs");
   }
 
   static void require(boolean isMet, Method method, String need) {

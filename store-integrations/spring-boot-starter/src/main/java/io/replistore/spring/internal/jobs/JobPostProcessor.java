@@ -260,6 +260,7 @@ public final class JobPostProcessor extends AbstractBeanFactoryAwareAdvisingPost
         continue;
       }
       for (Method method : JobMethods.ofUnprocessed(AopUtils.getTargetClass(bean))) {
+        JobMethods.requireName(method);
         misuse.add(
             method,
             "would run on every instance: the bean \"%s\" has no proxy. Declare it as an ordinary bean that no post-processor needs"
