@@ -48,12 +48,6 @@ public record ConfigSetting(
     /** Nothing shows that the value is used, but code may read it without a view noticing. */
     UNKNOWN,
     /** No view on this instance reads the name. */
-    UNREAD,
-
-    /**
-     * A Spring application has received the stored text without its leading and trailing
-     * whitespace. The property {@code replistore.config.keeps-whitespace} prevents that.
-     */
-    TRIMMED
+    UNREAD
   }
 }

@@ -41,8 +41,6 @@ public final class SettingText {
                       ? "beans have this value; only what reads it before the store opens, such as a condition, misses it"
                       : "Spring reads it before the store opens")
                   + "; set it in application.yml or the environment";
-          case TRIMMED ->
-              "this instance uses it without its leading and trailing whitespace; remove that, or set replistore.config.keeps-whitespace=true";
           case STALE -> "a bean may still have an older value; restart this instance";
           case FALLBACK ->
               "a start has failed, so it has its value of the last successful start; correct it";

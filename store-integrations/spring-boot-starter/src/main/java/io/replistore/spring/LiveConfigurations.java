@@ -15,9 +15,8 @@ import org.springframework.util.ReflectionUtils;
 /**
  * Binds configurations in the store to the application's own types, by the same rules as
  * {@code @ConfigurationProperties}: relaxed names, default values, converters, placeholders and
- * {@code @Validated}. A slash in a key separates nested properties, and white space around a value
- * is ignored, unless {@code replistore.config.keeps-whitespace} is true. The result follows the
- * store while the application runs.
+ * {@code @Validated}. A slash in a key separates nested properties, and a value of a single line
+ * loses its final line break. The result follows the store while the application runs.
  *
  * <p>The application's converters, validators and placeholders apply only if this object is a bean.
  *

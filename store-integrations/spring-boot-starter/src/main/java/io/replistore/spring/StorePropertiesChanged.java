@@ -39,8 +39,6 @@ import java.util.Set;
  *   <li>For a property that is read before the store opens: {@code READ_EARLY} if the stored text
  *       differs from the one that was read. {@code STALE} takes precedence if a later bean receives
  *       the property too.
- *   <li>For a text that has lost leading or trailing whitespace: the state {@code TRIMMED}. A
- *       number or another converted value stays {@code IN_EFFECT}.
  *   <li>For a stored value of a class with {@code ignoreInvalidFields}: the state {@code UNKNOWN},
  *       because the binding may have skipped it.
  * </ul>

@@ -96,12 +96,12 @@ class LiveBindingTest {
   }
 
   @Test
-  void binding_usesConvertersPlaceholdersAndSlashes_andIgnoresWhiteSpace() {
+  void binding_usesConvertersPlaceholdersAndSlashes() {
     runner.run(context -> {
       ConfigView<Settings> view = view(context, Settings.class);
       view(context, Settings.class).close();
       put(context, "db/pool", "7");
-      put(context, "url", " ${region}.example\n");
+      put(context, "url", "${region}.example\n");
       put(context, "fee", "1.50");
       put(context, "hosts/0", "a");
       put(context, "paths[/api/v1]", "3");

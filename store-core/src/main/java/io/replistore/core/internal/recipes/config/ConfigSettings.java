@@ -25,7 +25,6 @@ record ConfigSettings(StoredValues now) {
           State.READ_EARLY,
           State.OVERRIDDEN,
           State.PENDING,
-          State.TRIMMED,
           State.IN_EFFECT,
           State.DEFAULT,
           State.UNKNOWN,
@@ -67,7 +66,7 @@ record ConfigSettings(StoredValues now) {
       if (name.isEmpty() || (stored.isEmpty() && !isRead(used))) {
         continue;
       }
-      boolean isUsed = Set.of(State.IN_EFFECT, State.TRIMMED, State.DEFAULT).contains(used.state());
+      boolean isUsed = Set.of(State.IN_EFFECT, State.DEFAULT).contains(used.state());
       boolean isBehind =
           reading
               .content()

@@ -75,7 +75,6 @@ const USE = {
   UNREAD: ["poor", "Not read"],
   PENDING: ["poor", "Not applied"],
   OVERRIDDEN: ["poor", "Overridden"],
-  TRIMMED: ["poor", "Whitespace removed"],
   READ_EARLY: ["poor", "Read too early"],
   STALE: ["poor", "Needs a restart"],
   FALLBACK: ["bad", "Fallen back"],

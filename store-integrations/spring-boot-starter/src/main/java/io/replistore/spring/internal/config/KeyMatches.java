@@ -62,13 +62,6 @@ final class KeyMatches {
           : ClassUtils.resolvePrimitiveIfNecessary(declaration.type().toClass());
     }
 
-    /** The state of a value that the application has. Whitespace only matters in text. */
-    State receivedState() {
-      return entry != null && entry.isTrimmed() && type().isAssignableFrom(String.class)
-          ? State.TRIMMED
-          : State.IN_EFFECT;
-    }
-
     ConfigSetting setting(State state, Optional<String> otherwise, Optional<String> effective) {
       return new ConfigSetting(
           name,

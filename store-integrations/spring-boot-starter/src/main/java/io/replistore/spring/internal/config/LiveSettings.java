@@ -48,7 +48,7 @@ record LiveSettings(String root, Class<?> type, PropertyBinding binding) {
       return match.setting(state, otherwise, Optional.empty());
     }
     return match.declaration() == null || match.isReceived()
-        ? match.setting(match.receivedState(), otherwise, match.stored())
+        ? match.setting(State.IN_EFFECT, otherwise, match.stored())
         : match.setting(State.UNKNOWN, otherwise, Optional.empty());
   }
 }

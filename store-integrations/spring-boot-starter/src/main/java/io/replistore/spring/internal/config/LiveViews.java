@@ -29,6 +29,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.convert.ApplicationConversionService;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
@@ -108,7 +109,7 @@ public final class LiveViews {
     ConfigReader<T> reader =
         values ->
             ListGaps.closing(
-                with.binding().properties(prefix, values, ROOT + "."),
+                new StoredProperties(prefix, values, ROOT + "."),
                 stored -> bind.apply(stored, values));
     ConfigView<T> view =
         open(
@@ -193,8 +194,7 @@ public final class LiveViews {
                   properties.config().failFast(),
                   properties.mode() == ReplistoreProperties.Mode.CLIENT,
                   properties.config().options());
-      boolean keepsWhitespace = properties != null && properties.config().keepsWhitespace();
-      known = new Tools(beans, new PropertyBinding(beans, keepsWhitespace), startup);
+      known = new Tools(beans, new PropertyBinding(beans), startup);
       tools = known;
     }
     return known;
@@ -202,6 +202,7 @@ public final class LiveViews {
 
   private static ConfigurableApplicationContext emptyContext() {
     GenericApplicationContext empty = new GenericApplicationContext();
+    empty.getBeanFactory().setConversionService(new ApplicationConversionService());
     empty.refresh();
     return empty;
   }

@@ -1,7 +1,6 @@
 package io.replistore.spring.internal.config;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.replistore.api.config.ConfigValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -57,7 +56,6 @@ final class PropertyBinding {
   private final ConfigurableApplicationContext context;
   private final List<ConversionService> conversions;
   private final Decryption decryption;
-  private final boolean keepsWhitespace;
   private final List<ConfigurationPropertiesBindHandlerAdvisor> advisors;
   private final List<Validator> sharedValidators = new ArrayList<>();
 
@@ -65,9 +63,9 @@ final class PropertyBinding {
   @GuardedBy("this")
   private @Nullable Validator beanValidator;
 
-  PropertyBinding(ConfigurableApplicationContext context, boolean keepsWhitespace) {
+  PropertyBinding(ConfigurableApplicationContext context) {
     this.context = context;
-    this.keepsWhitespace = keepsWhitespace;
+    PaddedDurations.allowIn(context.getBeanFactory().getConversionService());
     this.decryption = new Decryption(context);
     this.conversions = conversions(context.getBeanFactory());
     this.advisors =
@@ -98,13 +96,6 @@ final class PropertyBinding {
             ApplicationConversionService.getSharedInstance())
         .filter(Objects::nonNull)
         .toList();
-  }
-
-  /**
-   * Converts the {@code values} under a prefix; {@code root} is prepended to each property name.
-   */
-  StoredProperties properties(String prefix, ConfigValues values, String root) {
-    return new StoredProperties(prefix, values, root, keepsWhitespace);
   }
 
   PropertySource<?> decrypted(MapPropertySource stored) {

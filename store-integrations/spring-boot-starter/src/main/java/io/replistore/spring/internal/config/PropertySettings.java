@@ -109,7 +109,7 @@ final class PropertySettings {
       }
       return match.entry() == null
           ? match.setting(State.DEFAULT, otherwise, otherwise)
-          : match.setting(match.receivedState(), otherwise, match.stored());
+          : match.setting(State.IN_EFFECT, otherwise, match.stored());
     }
     StaleProperties.Held held = stale.get(name);
     if (held != null) {
@@ -125,8 +125,7 @@ final class PropertySettings {
       return match.setting(State.DEFAULT, otherwise, otherwise);
     }
     return match.isReceived()
-        ? match.setting(
-            early.miss(match) ? State.READ_EARLY : match.receivedState(), otherwise, current)
+        ? match.setting(early.miss(match) ? State.READ_EARLY : State.IN_EFFECT, otherwise, current)
         : match.setting(State.UNKNOWN, otherwise, Optional.empty());
   }
 

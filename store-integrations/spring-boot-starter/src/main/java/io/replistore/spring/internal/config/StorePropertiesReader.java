@@ -207,7 +207,7 @@ final class StorePropertiesReader implements RequiredConfigReader<Map<String, Ob
   }
 
   StoredProperties properties(ConfigValues values) {
-    return binding.properties(prefix, values, "");
+    return new StoredProperties(prefix, values, "");
   }
 
   private Map<String, Object> check(StoredProperties stored, ConfigValues values) {

@@ -44,6 +44,7 @@ final class StoredProperties {
   private static final Log log = Slf4jLog.of(StoredProperties.class);
   private static final Pattern FILE_NAME = Pattern.compile("\\.(ya?ml|properties)$");
   private static final Pattern FILE_LINE = Pattern.compile("(?m)^[\\w.-]++(:\\s| ?=[^=\\r\\n])");
+  private static final Pattern SINGLE_LINE = Pattern.compile("\\A([^\\r\\n]*+)\\r?\\n\\z");
 
   private final String prefix;
   private final String root;
@@ -59,18 +60,11 @@ final class StoredProperties {
   private final Set<String> files = new HashSet<>();
 
   /** A stored value; {@code name} is its key without the prefix. */
-  record Entry(String name, String property, Bytes value, boolean keepsWhitespace) {
-    /** What the application receives. */
+  record Entry(String name, String property, Bytes value) {
+    /** What the application receives: editors add a byte order mark, and echo adds a line break. */
     String text() {
-      return keepsWhitespace ? wholeText() : wholeText().strip();
-    }
-
-    boolean isTrimmed() {
-      return !text().equals(wholeText());
-    }
-
-    private String wholeText() {
-      return StringUtils.trimLeadingCharacter(value.utf8(), '\uFEFF');
+      String text = StringUtils.trimLeadingCharacter(value.utf8(), '\uFEFF');
+      return SINGLE_LINE.matcher(text).replaceFirst("$1");
     }
   }
 
@@ -80,13 +74,11 @@ final class StoredProperties {
   }
 
   /** Converts {@code values}; {@code root} is prepended to each property name. */
-  StoredProperties(String prefix, ConfigValues values, String root, boolean keepsWhitespace) {
+  StoredProperties(String prefix, ConfigValues values, String root) {
     this(
         prefix,
         values.names().stream()
-            .map(name ->
-                new Entry(
-                    name, root + dotted(name), values.find(name).orElseThrow(), keepsWhitespace))
+            .map(name -> new Entry(name, root + dotted(name), values.find(name).orElseThrow()))
             .toList(),
         root);
   }
@@ -118,7 +110,7 @@ final class StoredProperties {
     List<Entry> renamed = new ArrayList<>();
     for (Entry entry : entries) {
       String property = newNames.getOrDefault(entry.property(), entry.property());
-      renamed.add(new Entry(entry.name(), property, entry.value(), entry.keepsWhitespace()));
+      renamed.add(new Entry(entry.name(), property, entry.value()));
     }
     return new StoredProperties(prefix, renamed, root);
   }

@@ -268,13 +268,11 @@ public record ReplistoreProperties(
    *     valid one is known, or if a client cannot read it.
    * @param historyVersions Number of versions that the history of each configuration keeps, from 0
    *     to 100.
-   * @param keepsWhitespace Whether stored values keep their leading and trailing whitespace.
    */
   public record Config(
       @Nullable String prefix,
       @DefaultValue("true") boolean failFast,
-      @DefaultValue("20") int historyVersions,
-      @DefaultValue("false") boolean keepsWhitespace) {
+      @DefaultValue("20") int historyVersions) {
     /** The options of the starter's views. */
     public ConfigOptions options() {
       try {
