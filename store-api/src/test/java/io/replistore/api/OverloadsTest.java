@@ -84,7 +84,7 @@ class OverloadsTest {
     async.touch(KEY.utf8(), o -> o).join();
 
     assertThat(calls).hasSize(2).containsOnly(List.of("touch", KEY));
-    assertThat(Op.touch(KEY.utf8(), o -> o)).isEqualTo(new Op.Put(KEY, null, PutOptions.DEFAULT));
+    assertThat(Op.touch(KEY.utf8(), o -> o)).isEqualTo(Op.touch(KEY, o -> o));
   }
 
   @Test

@@ -136,7 +136,7 @@ class WriteIdTest {
   @Test
   void idIsReusedForOtherRequests_theStoreKeepsRunning() {
     AsyncStore once = once();
-    assertThatThrownBy(once.kv().touch(Bytes.utf8("absent"), o -> o)::join)
+    assertThatThrownBy(once.kv().touch(Bytes.utf8("absent"), o -> o.keepLease())::join)
         .hasCauseInstanceOf(KeyNotFoundException.class);
     once.leases().grant(TTL).join();
     assertThatThrownBy(once.kv().put(Bytes.utf8("k"), Bytes.utf8("v"), o -> o.ttl(TTL))::join)

@@ -93,9 +93,10 @@ public interface KeyValueStore {
   }
 
   /**
-   * Puts a key again with its current value. This creates a new revision and version of the key. As
-   * with any put, the key is detached from its lease unless the options specify otherwise; {@code o
-   * -> o.keepLease()} keeps it attached.
+   * Puts a key again with its current value. This creates a new revision and version of the key. By
+   * default, the key's own {@linkplain PutOptions#ttl(java.time.Duration) TTL} starts again, and
+   * any other lease stays attached and is not renewed. {@code o -> o.keepLease()} keeps the
+   * deadline, and {@code o -> o.lease(LeaseId.NONE)} makes the key permanent.
    *
    * @throws EmptyKeyException if {@code key} is empty
    * @throws KeyNotFoundException if {@code key} does not exist

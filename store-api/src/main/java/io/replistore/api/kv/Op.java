@@ -138,7 +138,7 @@ public sealed interface Op {
    * @throws EmptyKeyException if {@code key} is empty
    */
   static Op touch(Bytes key, UnaryOperator<PutOptions> options) {
-    return new Put(key, null, options.apply(PutOptions.DEFAULT));
+    return new Put(key, null, options.apply(PutOptions.TOUCH));
   }
 
   /** Reads one key; the result is a {@link RangeResult} with at most one entry. */

@@ -37,12 +37,20 @@ public record PutOptions(
     /** The key stays attached to its current lease, if it has one; the key must exist. */
     KEEP,
     /** The key is attached to a new lease of its own; see {@link PutOptions#ttl(Duration)}. */
-    TTL
+    TTL,
+    /**
+     * The default of a {@linkplain KeyValueStore#touch(String, java.util.function.UnaryOperator)
+     * touch}: {@link #TTL} with the key's own TTL if it has one, and otherwise {@link #KEEP}.
+     */
+    RENEW
   }
 
   /** By default, a put detaches the key from any lease, and does not return the previous entry. */
   public static final PutOptions DEFAULT =
       new PutOptions(LeaseMode.DETACH, LeaseId.NONE, false, Optional.empty(), Optional.empty());
+
+  static final PutOptions TOUCH =
+      new PutOptions(LeaseMode.RENEW, LeaseId.NONE, false, Optional.empty(), Optional.empty());
 
   /**
    * Validates the options.
@@ -74,11 +82,12 @@ public record PutOptions(
    * #lease(LeaseId)} and {@link #keepLease}.
    *
    * <p>To read the remaining time, pass the lease of the key's entry to {@link
-   * io.replistore.api.lease.Leases#timeToLive}. Each put or touch with this option gives the key a
-   * new lease, so do not keep that ID. A touch rejects the key once it is about 0.5 s overdue.
+   * io.replistore.api.lease.Leases#timeToLive}. Each put with this option, and each touch that
+   * renews the TTL, gives the key a new lease, so do not keep that ID. A touch rejects the key once
+   * it is about 0.5 s overdue.
    *
    * <p>The lease becomes an ordinary lease, which can outlive the key, if you attach another key to
-   * it, or restore or recover the cluster.
+   * it. It can also outlive the key after you restore or recover the cluster.
    */
   public PutOptions ttl(Duration ttl) {
     return new PutOptions(LeaseMode.TTL, LeaseId.NONE, previous, timeout, Optional.of(ttl));

@@ -41,6 +41,9 @@ import java.util.Objects;
  * <ul>
  *   <li>{@code revoke(id, within)}, and {@code revoke} in a namespace, are not atomic: a key that
  *       is attached during the call is deleted too.
+ *   <li>A {@code touch} that renews a TTL needs permission to read the key, rounds the TTL up to
+ *       seconds, and counts as a nested transaction against {@code txnOpsMax}. On etcd, it also
+ *       renews the TTL of a key that was attached to the lease of another key's TTL.
  *   <li>In a full store, partitions move only to participants whose value is under 900 bytes.
  *   <li>On etcd, a write to a full store fails with {@code IndeterminateException}, because etcd
  *       may apply the write that it rejects. Entries with the same value in the sort field come in

@@ -229,6 +229,18 @@ class LikeAMemberTest {
   }
 
   @Test
+  void touch_restartsTheTtl_whichIsNeverShortened() {
+    client.kv().put("k", "v", o -> o.ttl(Duration.ofMillis(10_900)));
+    for (ReplicatedStore store : List.of(member, client, member)) {
+      ticker.advance(Duration.ofMillis(10_800));
+      store.kv().touch("k", o -> o);
+    }
+
+    ticker.advance(Duration.ofMillis(11_100));
+    assertThat(member.kv().get("k").exists()).isFalse();
+  }
+
+  @Test
   void ttl_aServerWithoutTheExtensionTakesOver_theKeyGetsALease() {
     Server etcd = Server.Kind.ETCD.start();
     closer.add(etcd::close);

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.kv.Op;
+import io.replistore.api.lease.LeaseId;
 import io.replistore.core.NeedsProcesses;
 import io.replistore.simulator.Simulated;
 import java.nio.file.Path;
@@ -47,7 +48,10 @@ class KeyTtlTest {
           .txn()
           .then(Op.put("x", "1", o -> o.ttl(TTL)), Op.put("y", "1", o -> o.ttl(TTL.plus(TTL))))
           .commit();
+      LeaseId first = store.kv().get("x").find().orElseThrow().lease();
+      store.kv().touch("x", o -> o);
 
+      assertThat(store.kv().get("x").find().orElseThrow().lease()).isNotEqualTo(first);
       assertThat(cluster.directory("b").resolve("IDENTITY")).content().startsWith("format=2");
       await().atMost(TTL.plusSeconds(2)).until(() -> !store.kv().get("x").exists());
       assertThat(store.kv().get("y").exists()).isTrue();

@@ -13,6 +13,7 @@ import io.replistore.api.kv.DeleteResult;
 import io.replistore.api.kv.GetOptions;
 import io.replistore.api.kv.GetResult;
 import io.replistore.api.kv.KeyValueStore;
+import io.replistore.api.kv.Op;
 import io.replistore.api.kv.PutOptions;
 import io.replistore.api.kv.PutResult;
 import io.replistore.api.kv.RangeOptions;
@@ -41,13 +42,12 @@ final class EngineKeyValueStore implements KeyValueStore {
   public PutResult put(Bytes key, Bytes value, UnaryOperator<PutOptions> options) {
     RequestValidator.checkValueIsGiven(value);
     return BlockingCalls.forWrite(
-        requests.put(key, value, options.apply(PutOptions.DEFAULT)), PutResult.class);
+        requests.put((Op.Put) Op.put(key, value, options)), PutResult.class);
   }
 
   @Override
   public PutResult touch(Bytes key, UnaryOperator<PutOptions> options) {
-    return BlockingCalls.forWrite(
-        requests.put(key, null, options.apply(PutOptions.DEFAULT)), PutResult.class);
+    return BlockingCalls.forWrite(requests.put((Op.Put) Op.touch(key, options)), PutResult.class);
   }
 
   @Override
@@ -120,13 +120,13 @@ final class EngineKeyValueStore implements KeyValueStore {
         Bytes key, Bytes value, UnaryOperator<PutOptions> options) {
       RequestValidator.checkValueIsGiven(value);
       return callbacks.afterWrite(
-          () -> requests.put(key, value, options.apply(PutOptions.DEFAULT)), PutResult.class);
+          () -> requests.put((Op.Put) Op.put(key, value, options)), PutResult.class);
     }
 
     @Override
     public CompletableFuture<PutResult> touch(Bytes key, UnaryOperator<PutOptions> options) {
       return callbacks.afterWrite(
-          () -> requests.put(key, null, options.apply(PutOptions.DEFAULT)), PutResult.class);
+          () -> requests.put((Op.Put) Op.touch(key, options)), PutResult.class);
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.replistore.api.kv.TxnRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -44,20 +45,24 @@ public final class TxnPuts {
   }
 
   public static TxnRequest map(TxnRequest request, UnaryOperator<PutOptions> change) {
+    return replace(request, put -> map(put, change));
+  }
+
+  public static Op.Put map(Op.Put put, UnaryOperator<PutOptions> change) {
+    return new Op.Put(put.key(), put.value(), change.apply(put.options()));
+  }
+
+  static TxnRequest replace(TxnRequest request, Function<Op.Put, Op> change) {
     UnaryOperator<Op> ofOp =
         op ->
             switch (op) {
-              case Op.Put put -> map(put, change);
-              case Op.Nested nested -> new Op.Nested(map(nested.request(), change));
+              case Op.Put put -> change.apply(put);
+              case Op.Nested nested -> new Op.Nested(replace(nested.request(), change));
               case Op.Range _, Op.Delete _ -> op;
             };
     return new TxnRequest(
         request.compares(),
         request.success().stream().map(ofOp).toList(),
         request.failure().stream().map(ofOp).toList());
-  }
-
-  public static Op.Put map(Op.Put put, UnaryOperator<PutOptions> change) {
-    return new Op.Put(put.key(), put.value(), change.apply(put.options()));
   }
 }

@@ -5,14 +5,21 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
+import io.replistore.api.KeyValue;
 import io.replistore.api.error.InvalidDurationException;
+import io.replistore.api.error.KeyNotFoundException;
 import io.replistore.api.error.LeaseNotFoundException;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
+import io.replistore.api.kv.PutResult;
+import io.replistore.api.kv.TxnRequest;
+import io.replistore.api.kv.TxnResult;
 import io.replistore.api.lease.LeaseId;
+import io.replistore.core.internal.frontend.Touches;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** The guarantees of a put with a TTL, on any store. */
@@ -104,6 +111,105 @@ public abstract class KeyTtlContract extends RecipeContract {
     store().txn().then(Op.delete("old"), Op.put("new", "1", o -> o.lease(lease))).commit();
 
     assertThat(store().leases().timeToLive(lease).keys()).containsExactly(Bytes.utf8("new"));
+  }
+
+  private void assertRenews(String key, Runnable touch) {
+    LeaseId before = leaseOf(key);
+
+    touch.run();
+
+    assertThat(leaseOf(key)).isNotIn(before, LeaseId.NONE);
+    assertThat(store().leases().timeToLive(leaseOf(key)).granted()).isEqualTo(LONG);
+    assertEnded(before);
+  }
+
+  @Test
+  void touch_inEveryForm_renewsTheOwnTtl_S2_10() {
+    put("a/login");
+    store().kv().put("a/login", "2", o -> o.keepLease());
+    TxnRequest inner = TxnRequest.when().then(Op.touch("a/login", o -> o));
+
+    assertRenews("a/login", () -> store().kv().touch("a/login", o -> o));
+    assertRenews("a/login", () -> store().async().kv().touch("a/login", o -> o).join());
+    assertRenews("a/login", () -> store().namespace("a/").kv().touch("login", o -> o));
+    assertRenews("a/login", () -> store().txn().then(Op.nested(inner)).commit());
+
+    KeyValue before = store().kv().get("a/login").find().orElseThrow();
+    PutResult result = store().kv().touch("a/login", o -> o.withPrevious());
+    assertThat(result.previous()).isEqualTo(before);
+    assertThat(store().kv().get("a/login").find().orElseThrow())
+        .returns(result.revision(), KeyValue::modRevision)
+        .returns(Bytes.utf8("2"), KeyValue::value);
+  }
+
+  @Test
+  void touch_inATransaction_renewsOnlyInTheBranchThatRuns_andHasTheResultOfAPut() {
+    LeaseId skipped = put("skipped");
+    put("login");
+    Op touch = Op.touch("login", o -> o);
+
+    assertRenews(
+        "login",
+        () -> {
+          TxnResult result =
+              store()
+                  .txn()
+                  .when(Compare.notExists("login"))
+                  .then(Op.touch("skipped", o -> o), Op.touch("absent", o -> o))
+                  .orElse(Op.get("skipped"), Op.nested(TxnRequest.when().then(touch)))
+                  .commit();
+          assertThat(result.range(0).count()).isOne();
+          assertThat(((TxnResult) result.results().get(1)).results())
+              .singleElement()
+              .isInstanceOf(PutResult.class);
+        });
+
+    assertThat(leaseOf("skipped")).isEqualTo(skipped);
+    assertThatThrownBy(() -> store().kv().touch("absent", o -> o))
+        .isInstanceOf(KeyNotFoundException.class);
+  }
+
+  @Test
+  void touch_keepsAnyOtherLease_S2_10() {
+    LeaseId lease = store().leases().grant(LONG).id();
+    store().kv().put("leased", "1", o -> o.lease(lease));
+    store().kv().put("permanent", "1");
+    LeaseId shared = put("first");
+    store().kv().put("second", "1", o -> o.lease(shared));
+
+    List.of("leased", "permanent", "first", "second")
+        .forEach(key -> store().kv().touch(key, o -> o));
+
+    assertThat(leaseOf("leased")).isEqualTo(lease);
+    assertThat(leaseOf("permanent")).isEqualTo(LeaseId.NONE);
+    if (endsLeaseWithKey()) {
+      assertThat(List.of(leaseOf("first"), leaseOf("second"))).containsOnly(shared);
+    }
+  }
+
+  @Test
+  void touch_withOptions_keepsTheDeadlineOrDetachesTheKey() {
+    LeaseId lease = put("login");
+
+    store().kv().touch("login", o -> o.keepLease());
+    assertThat(leaseOf("login")).isEqualTo(lease);
+
+    store().kv().touch("login", o -> o.lease(LeaseId.NONE));
+    assertThat(leaseOf("login")).isEqualTo(LeaseId.NONE);
+  }
+
+  @Test
+  void touch_aPutFollowsTheReadOfTheTtl_keepsWhatThatPutHasChosen_S2_10() {
+    TxnRequest resolved =
+        Touches.resolve(
+            TxnRequest.when().then(Op.touch("login", o -> o)),
+            Map.of(Bytes.utf8("login"), new Touches.OwnLease(put("login"), LONG)));
+    store().kv().put("login", "permanent");
+
+    store().async().txn(resolved).join();
+
+    assertThat(store().kv().get("login").utf8()).isEqualTo("permanent");
+    assertThat(leaseOf("login")).isEqualTo(LeaseId.NONE);
   }
 
   @Test

@@ -36,7 +36,7 @@ public final class LeasesGuide {
 
   static void refresh(ReplicatedStore store) {
     store.kv().put("/carts/ann", "2 items", o -> o.ttl(Duration.ofMinutes(30)));
-    store.kv().touch("/carts/ann", o -> o.ttl(Duration.ofMinutes(30)));
+    store.kv().touch("/carts/ann", o -> o);
   }
 
   static void hardDeadline(ReplicatedStore store) {

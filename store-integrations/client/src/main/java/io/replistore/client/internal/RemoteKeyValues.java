@@ -41,18 +41,16 @@ record RemoteKeyValues(KeyValueRequests requests, Waits waits, StoreLimits limit
   @Override
   public PutResult put(Bytes key, Bytes value, UnaryOperator<PutOptions> options) {
     RequestValidator.checkValueIsGiven(value);
-    return waits.write(Operation.PUT, () -> sendPut(key, value, options));
+    return waits.write(Operation.PUT, () -> sendPut((Op.Put) Op.put(key, value, options)));
   }
 
   @Override
   public PutResult touch(Bytes key, UnaryOperator<PutOptions> options) {
-    return waits.write(Operation.PUT, () -> sendPut(key, null, options));
+    return waits.write(Operation.PUT, () -> sendPut((Op.Put) Op.touch(key, options)));
   }
 
-  private CompletableFuture<PutResult> sendPut(
-      Bytes key, @Nullable Bytes value, UnaryOperator<PutOptions> options) {
-    PutOptions chosen = options.apply(PutOptions.DEFAULT);
-    return requests.put(new Op.Put(key, value, chosen), waits.deadline(chosen.timeout()));
+  private CompletableFuture<PutResult> sendPut(Op.Put put) {
+    return requests.put(put, waits.deadline(put.options().timeout()));
   }
 
   @Override
@@ -164,12 +162,14 @@ record RemoteKeyValues(KeyValueRequests requests, Waits waits, StoreLimits limit
       public CompletableFuture<PutResult> put(
           Bytes key, Bytes value, UnaryOperator<PutOptions> options) {
         RequestValidator.checkValueIsGiven(value);
-        return waits.later(Operation.PUT, callbacks, () -> sendPut(key, value, options));
+        return waits.later(
+            Operation.PUT, callbacks, () -> sendPut((Op.Put) Op.put(key, value, options)));
       }
 
       @Override
       public CompletableFuture<PutResult> touch(Bytes key, UnaryOperator<PutOptions> options) {
-        return waits.later(Operation.PUT, callbacks, () -> sendPut(key, null, options));
+        return waits.later(
+            Operation.PUT, callbacks, () -> sendPut((Op.Put) Op.touch(key, options)));
       }
 
       @Override

@@ -118,7 +118,7 @@ final class Extremes {
     // Values of this size are not in the index. Their slow reads keep the transaction open after
     // its first parts are written.
     List<Op> ops = new ArrayList<>(List.of(puts(0, 20, LARGE, o -> o)));
-    IntStream.range(20, 60).forEach(i -> ops.add(Op.touch(Bytes.utf8(PREFIX + i), o -> o)));
+    IntStream.range(20, 60).forEach(i -> ops.add(Op.touch(PREFIX + i, o -> o.lease(LeaseId.NONE))));
     operator.on(
         victim,
         store -> {

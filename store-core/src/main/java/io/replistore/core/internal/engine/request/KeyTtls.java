@@ -8,6 +8,7 @@ import io.replistore.core.internal.common.time.Deadline;
 import io.replistore.core.internal.common.value.Outcome;
 import io.replistore.core.internal.engine.state.LocalState;
 import io.replistore.core.internal.frontend.RequestValidator;
+import io.replistore.core.internal.frontend.Touches;
 import io.replistore.core.internal.frontend.TxnPuts;
 import io.replistore.core.internal.store.command.Command;
 import io.replistore.core.internal.store.command.RequestId;
@@ -90,7 +91,7 @@ public final class KeyTtls implements Proposer {
     if (ttl.isEmpty() || isSupported()) {
       return proposer.propose(new Proposal(command, id, deadline.left()));
     }
-    LeaseId lease = RequestProposer.newLeaseId();
+    LeaseId lease = Touches.newSubstitute();
     Command attached = map(command, put -> put.ttl().equals(ttl) ? put.lease(lease) : put);
     return proposer
         .propose(

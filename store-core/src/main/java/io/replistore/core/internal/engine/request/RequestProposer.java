@@ -1,6 +1,5 @@
 package io.replistore.core.internal.engine.request;
 
-import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.Revision;
 import io.replistore.api.cluster.TimingListener.Operation;
@@ -12,7 +11,6 @@ import io.replistore.api.internal.WriteId;
 import io.replistore.api.kv.CompactOptions;
 import io.replistore.api.kv.DeleteOptions;
 import io.replistore.api.kv.Op;
-import io.replistore.api.kv.PutOptions;
 import io.replistore.api.kv.TxnOptions;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.lease.LeaseId;
@@ -36,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 public final class RequestProposer {
   private final LocalState state;
   private final Proposer proposer;
+  private final Proposer touches;
   private final ReadBarrier barrier;
   private final RequestValidator validator;
   private final Duration defaultTimeout;
@@ -77,6 +76,7 @@ public final class RequestProposer {
     this.quotaBytes = isReserve ? state.quota().withReserve() : state.quota().bytes();
     this.state = state;
     this.proposer = proposer;
+    this.touches = new RenewingTouches(state, proposer, barrier);
     this.barrier = barrier;
     this.validator = validator;
     this.defaultTimeout = defaultTimeout;
@@ -126,10 +126,9 @@ public final class RequestProposer {
     return validator;
   }
 
-  public CompletableFuture<Outcome> put(Bytes key, @Nullable Bytes value, PutOptions options) {
-    Op.Put put = new Op.Put(key, value, options);
+  public CompletableFuture<Outcome> put(Op.Put put) {
     validator.checkPut(put);
-    return propose(Operation.PUT, new Command.Put(put, quotaBytes), options.timeout());
+    return propose(Operation.PUT, new Command.Put(put, quotaBytes), put.options().timeout());
   }
 
   public CompletableFuture<Outcome> delete(KeyRange range, DeleteOptions options) {
@@ -233,7 +232,7 @@ public final class RequestProposer {
             .timings()
             .measureLater(
                 operation,
-                () -> proposer.propose(new Proposal(command, timeout.orElse(defaultTimeout))))
+                () -> touches.propose(new Proposal(command, timeout.orElse(defaultTimeout))))
         : CompletableFuture.failedFuture(rejection);
   }
 }

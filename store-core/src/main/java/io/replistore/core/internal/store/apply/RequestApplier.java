@@ -133,6 +133,7 @@ final class RequestApplier extends TxnRunner {
     return switch (options.leaseMode()) {
       case DETACH -> LeaseId.NONE;
       case KEEP -> before;
+      case RENEW -> throw new IllegalArgumentException("a touch was not resolved before the log");
       case TTL -> leases.grantForKey(options.ttl().orElseThrow().toMillis());
       case ATTACH -> {
         if (!options.lease().equals(before)) {

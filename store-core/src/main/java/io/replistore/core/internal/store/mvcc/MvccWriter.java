@@ -117,7 +117,7 @@ public class MvccWriter extends KeyReader implements AutoCloseable {
 
   /**
    * A positive number that identifies the next change, and is close to the number of the previous
-   * change.
+   * change. {@code Touches} recognizes the lease of a key by this layout.
    */
   public long numberOfNextChange() {
     return (1L << 62) | ((((revision + 1) << 16) + sub) & Long.MAX_VALUE);

@@ -96,6 +96,20 @@ class RestoredLeasesTest {
   }
 
   @Test
+  void touch_afterARestore_restartsTheTtl_S2_10() {
+    Revision put = putForADay("login");
+    try (ReplicatedStore restored = restore(backup(store, "file"), put)) {
+      clock.advance(DAY.minus(MINUTE));
+      restored.kv().touch("login", o -> o);
+
+      clock.advance(DAY.minus(MINUTE));
+      assertThat(restored.kv().get("login").exists()).isTrue();
+      clock.advance(MINUTE.plus(MINUTE));
+      assertThat(restored.kv().get("login").exists()).isFalse();
+    }
+  }
+
+  @Test
   void restore_ofARestoredStore_stillKnowsTheTtl() {
     Revision put = putForADay("token");
     try (ReplicatedStore first = restore(backup(store, "first"), put)) {

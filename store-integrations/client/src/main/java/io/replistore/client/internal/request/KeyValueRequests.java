@@ -1,5 +1,6 @@
 package io.replistore.client.internal.request;
 
+import io.replistore.api.Bytes;
 import io.replistore.api.Result;
 import io.replistore.api.Revision;
 import io.replistore.api.StoreLimits;
@@ -24,11 +25,13 @@ import io.replistore.client.internal.wire.Requests;
 import io.replistore.client.internal.wire.Responses;
 import io.replistore.core.internal.common.time.Deadline;
 import io.replistore.core.internal.frontend.RequestValidator;
+import io.replistore.core.internal.frontend.Touches;
 import io.replistore.core.internal.frontend.TxnPuts;
 import io.replistore.core.internal.frontend.TxnReads;
 import io.replistore.gateway.shaded.etcd.KVGrpc;
 import io.replistore.gateway.shaded.etcd.KvPb;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -82,6 +85,10 @@ public final class KeyValueRequests {
 
   public CompletableFuture<PutResult> put(Op.Put put, Deadline deadline) {
     validator.checkPut(put);
+    if (Touches.renews(put)) {
+      return explained(renew(TxnRequest.when().then(put), deadline), put, deadline)
+          .thenApply(result -> (PutResult) result.results().getFirst());
+    }
     CompletableFuture<PutResult> result =
         put.options().ttl().isEmpty()
             ? send(put, deadline)
@@ -154,8 +161,18 @@ public final class KeyValueRequests {
                 TxnReads.notOlderThan(request),
                 deadline,
                 kind -> send(request, kind, Map.of(), deadline))
-            : write(request, deadline);
+            : renew(request, deadline);
     return explained(result, new Op.Nested(request), deadline);
+  }
+
+  /** Writes {@code request}, after reading the TTLs that its {@link Touches} renew. */
+  private CompletableFuture<TxnResult> renew(TxnRequest request, Deadline deadline) {
+    List<Bytes> keys = Touches.keys(request);
+    return keys.isEmpty()
+        ? write(request, deadline)
+        : ttls.ownLeases(keys, read -> range(read, deadline), deadline)
+            .thenCompose(leases -> write(Touches.resolve(request, leases), deadline))
+            .thenApply(result -> Touches.result(request, result));
   }
 
   private CompletableFuture<TxnResult> write(TxnRequest request, Deadline deadline) {

@@ -1,21 +1,35 @@
 package io.replistore.client.internal.request;
 
+import io.replistore.api.Bytes;
+import io.replistore.api.KeyValue;
 import io.replistore.api.error.IndeterminateException;
+import io.replistore.api.error.LeaseExistsException;
+import io.replistore.api.error.LeaseNotFoundException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.internal.ExtensionNames;
+import io.replistore.api.kv.Op;
+import io.replistore.api.kv.RangeResult;
 import io.replistore.api.kv.TxnRequest;
+import io.replistore.api.lease.Lease;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.client.internal.route.Calls;
 import io.replistore.client.internal.transport.CallFailure;
 import io.replistore.client.internal.transport.Rejection;
 import io.replistore.core.internal.common.time.Deadline;
+import io.replistore.core.internal.common.util.Futures;
+import io.replistore.core.internal.frontend.Touches;
+import io.replistore.core.internal.frontend.Touches.OwnLease;
 import io.replistore.core.internal.frontend.TxnPuts;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Sends puts with a TTL as they are to a gateway that confirms it, and otherwise with leases. */
 final class TtlWrites {
@@ -76,8 +90,7 @@ final class TtlWrites {
     if (ttl.isEmpty()) {
       return CompletableFuture.completedFuture(request);
     }
-    return leases
-        .grant(LeaseId.NONE, ttl.get(), deadline)
+    return grant(ttl.get(), deadline)
         .exceptionally(failure -> {
           StoreException cause = Explanations.unexplained(failure);
           throw cause instanceof IndeterminateException
@@ -89,5 +102,53 @@ final class TtlWrites {
             withLeases(
                 TxnPuts.map(request, put -> put.ttl().equals(ttl) ? put.lease(lease.id()) : put),
                 deadline));
+  }
+
+  /** A substitute's ID has few random bits, so it may be taken. */
+  private CompletableFuture<Lease> grant(Duration ttl, Deadline deadline) {
+    return leases
+        .grant(Touches.newSubstitute(), ttl, deadline)
+        .exceptionallyCompose(failure ->
+            Futures.cause(failure) instanceof LeaseExistsException
+                ? grant(ttl, deadline)
+                : CompletableFuture.failedFuture(failure));
+  }
+
+  /** Those of {@code keys} that have a TTL. */
+  CompletableFuture<Map<Bytes, OwnLease>> ownLeases(
+      List<Bytes> keys,
+      Function<Op.Range, CompletableFuture<RangeResult>> read,
+      Deadline deadline) {
+    Map<Bytes, OwnLease> own = new ConcurrentHashMap<>();
+    return CompletableFuture.allOf(
+            keys.stream()
+                .map(key ->
+                    read.apply((Op.Range) Op.get(key))
+                        .thenCompose(found -> addOwnLease(found.first(), own, deadline)))
+                .toArray(CompletableFuture<?>[]::new))
+        .thenApply(_ -> own);
+  }
+
+  private CompletableFuture<Void> addOwnLease(
+      @Nullable KeyValue entry, Map<Bytes, OwnLease> own, Deadline deadline) {
+    LeaseId id = entry == null ? LeaseId.NONE : entry.lease();
+    boolean mayBeOwn =
+        entry != null
+            && Touches.isGrantedBetween(
+                id, entry.createRevision().value(), entry.modRevision().value());
+    if (entry == null || !(mayBeOwn || Touches.isSubstitute(id))) {
+      return CompletableFuture.completedFuture(null);
+    }
+    return leases
+        .timeToLive(id, mayBeOwn, deadline)
+        .thenAccept(status -> {
+          if (status.keys().size() <= 1) {
+            own.put(entry.key(), new OwnLease(id, status.granted()));
+          }
+        })
+        .exceptionallyCompose(failure ->
+            Futures.cause(failure) instanceof LeaseNotFoundException
+                ? CompletableFuture.completedFuture(null)
+                : CompletableFuture.failedFuture(failure));
   }
 }

@@ -137,7 +137,8 @@ public final class LeaseCalls {
             .setHeader(context.header(status.header()))
             .setID(request.getID())
             .setTTL(status.remaining().toSeconds()) // 0 in its last second
-            .setGrantedTTL(seconds(status.granted()));
+            // Rounded up, because a client's touch gives the key this TTL.
+            .setGrantedTTL(seconds(status.granted().plusMillis(999)));
     if (request.getKeys()) {
       // A key may have been attached since the request was admitted.
       status.keys().forEach(key -> access.requireRead(KeyRange.single(key)));
