@@ -24,7 +24,7 @@ import java.util.OptionalLong;
  * @param memoryBytes the memory budget; empty for the default
  * @param sessionTtl the TTL of the default session, and of sessions that set none
  * @param sessionSafetyMargin the safety margin of the default session, and of sessions that set
- *     none
+ *     none; empty for a fifth of each session's TTL
  */
 public record InMemoryOptions(
     Optional<Ticker> ticker,
@@ -32,7 +32,7 @@ public record InMemoryOptions(
     AutoCompaction autoCompaction,
     OptionalLong memoryBytes,
     Duration sessionTtl,
-    Duration sessionSafetyMargin) {
+    Optional<Duration> sessionSafetyMargin) {
   /** Checks that no component is null. */
   public InMemoryOptions {
     Objects.requireNonNull(ticker, "ticker");
@@ -54,7 +54,7 @@ public record InMemoryOptions(
           AutoCompaction.nearQuota(),
           OptionalLong.empty(),
           SessionOptions.DEFAULT.ttl(),
-          Duration.ZERO);
+          Optional.empty());
 
   /**
    * Sets the clock, usually to a {@link io.replistore.core.time.ManualTicker}. The store then has
@@ -102,10 +102,11 @@ public record InMemoryOptions(
   /**
    * Sets the {@linkplain SessionOptions#safetyMargin(Duration) safety margin} of the default
    * session, and of sessions that set none: how long before its lease can expire a holder gives up.
-   * At most half of the session TTL; the default is zero.
+   * At most half of the session TTL; the default is a fifth of each session's TTL.
    */
   public InMemoryOptions sessionSafetyMargin(Duration margin) {
-    return new InMemoryOptions(ticker, limits, autoCompaction, memoryBytes, sessionTtl, margin);
+    return new InMemoryOptions(
+        ticker, limits, autoCompaction, memoryBytes, sessionTtl, Optional.of(margin));
   }
 
   StoreSettings settings() {

@@ -120,7 +120,7 @@ final class Replica {
                 limits,
                 Duration.ofSeconds(1),
                 SessionOptions.DEFAULT.ttl(),
-                Duration.ZERO,
+                Optional.empty(),
                 state.memory()),
             dependencies());
     delivered = machine.appliedIndex();

@@ -62,7 +62,7 @@ public final class RaftStoreConfig {
   private final StoreLimits limits;
   private final Duration requestTimeout;
   private final Duration sessionTtl;
-  private final Duration sessionSafetyMargin;
+  private final Optional<Duration> sessionSafetyMargin;
   private final boolean revokesPredecessorSessions;
   private final Duration electionTimeout;
   private final long snapshotEntries;
@@ -220,8 +220,8 @@ public final class RaftStoreConfig {
     return sessionTtl;
   }
 
-  /** The safety margin of the default session. */
-  public Duration sessionSafetyMargin() {
+  /** The safety margin of sessions that set none; empty for a fifth of their TTL. */
+  public Optional<Duration> sessionSafetyMargin() {
     return sessionSafetyMargin;
   }
 
@@ -367,7 +367,7 @@ public final class RaftStoreConfig {
             "limits=" + limits,
             "requestTimeout=" + requestTimeout,
             "sessionTtl=" + sessionTtl,
-            "sessionSafetyMargin=" + sessionSafetyMargin,
+            "sessionSafetyMargin=" + sessionSafetyMargin.map(Duration::toString).orElse("default"),
             "revokesPredecessorSessions=" + revokesPredecessorSessions,
             "electionTimeout=" + electionTimeout,
             "snapshotEntries=" + snapshotEntries,
@@ -415,7 +415,7 @@ public final class RaftStoreConfig {
     private StoreLimits limits = StoreLimits.DEFAULT;
     private Duration requestTimeout = StoreSettings.REQUEST_TIMEOUT_DEFAULT;
     private Duration sessionTtl = SessionOptions.DEFAULT.ttl();
-    private Duration sessionSafetyMargin = Duration.ZERO;
+    private Optional<Duration> sessionSafetyMargin = Optional.empty();
     private boolean revokesPredecessorSessions;
     private Duration electionTimeout = Duration.ofMillis(400);
     private long snapshotEntries = 100_000;
@@ -776,10 +776,10 @@ public final class RaftStoreConfig {
     /**
      * Sets the {@linkplain SessionOptions#safetyMargin(Duration) safety margin} of the default
      * session, and of sessions that set none: how long before its lease can expire a holder gives
-     * up. At most half of the session TTL; the default is zero.
+     * up. At most half of the session TTL; the default is a fifth of each session's TTL.
      */
     public Builder sessionSafetyMargin(Duration margin) {
-      sessionSafetyMargin = Objects.requireNonNull(margin, "margin");
+      sessionSafetyMargin = Optional.of(Objects.requireNonNull(margin, "margin"));
       return this;
     }
 
@@ -794,10 +794,11 @@ public final class RaftStoreConfig {
      * operating systems, the sessions expire as usual. Leases that the application has granted
      * itself are never revoked.
      *
-     * <p>Work can outlive its process, as a request to another system or a child process does. Each
-     * session is therefore revoked only when its {@linkplain #sessionSafetyMargin safety margin}
-     * has passed since the restart. Do not use this option if unfenced work relies on the whole
-     * TTL, if another process renews the lease of a session, or if running machines are cloned.
+     * <p>Work can outlive its process, as a request to another system or a child process does. If
+     * you set a {@linkplain #sessionSafetyMargin safety margin}, a session is therefore revoked
+     * only when that margin has passed since the restart. Do not use this option if unfenced work
+     * relies on the whole TTL, if another process renews the lease of a session, or if running
+     * machines are cloned.
      */
     public Builder revokesPredecessorSessions() {
       revokesPredecessorSessions = true;

@@ -10,13 +10,12 @@ import java.util.Optional;
  * that are held with a session are released when the session ends. A session also ends if this
  * process dies, or cannot renew the lease within its TTL.
  *
- * <p><b>Guarantees.</b> The lease is renewed about three times per TTL. When the lease has ended,
- * or may have ended, listeners are called exactly once ({@link #onLost}), and the session stays
- * lost. {@link #isAlive} returns false no later than one TTL after the last acknowledged renewal
- * was <em>sent</em>. The leader only starts counting when it receives the renewal, so {@code
- * isAlive} is false before the lease can expire. A {@linkplain
- * SessionOptions#safetyMargin(Duration) safety margin} is subtracted from the TTL for both the
- * renewals and this deadline.
+ * <p><b>Guarantees.</b> The lease is renewed every 2 s with the default options. When the lease has
+ * ended, or may have ended, listeners are called exactly once ({@link #onLost}), and the session
+ * stays lost. {@link #isAlive} returns false no later than one TTL, minus the {@linkplain
+ * SessionOptions#safetyMargin(Duration) safety margin}, after the last acknowledged renewal was
+ * <em>sent</em>. The leader only starts counting when it receives the renewal, so {@code isAlive}
+ * is false before the lease can expire.
  *
  * <p><b>Limits.</b> A process may be paused directly after {@code isAlive} has returned true, and
  * resume when the session has already ended. Its writes to the store are then rejected if they have

@@ -2,6 +2,7 @@ package io.replistore.api.coordination;
 
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * Options for a session.
@@ -13,16 +14,16 @@ import java.util.Objects;
  * @param ttl the TTL of the session's lease. What a process holds becomes available to other
  *     processes this long after it has died, or has been paused or partitioned. A TTL below {@link
  *     io.replistore.api.StoreLimits#leaseTtlMin()} is raised to that minimum
- * @param safetyMargin how long before its lease can expire the session gives up; see {@link
- *     #safetyMargin(Duration)}
+ * @param safetyMargin how long before its lease can expire the session gives up; empty for a fifth
+ *     of the TTL. See {@link #safetyMargin(Duration)}
  */
-public record SessionOptions(Duration ttl, Duration safetyMargin) {
+public record SessionOptions(Duration ttl, Optional<Duration> safetyMargin) {
   /**
-   * A TTL of 15 seconds and no safety margin. A store's options {@code sessionTtl} and {@code
-   * sessionSafetyMargin} replace them.
+   * A TTL of 15 seconds and the default safety margin. A store's options {@code sessionTtl} and
+   * {@code sessionSafetyMargin} replace them.
    */
   public static final SessionOptions DEFAULT =
-      new SessionOptions(Duration.ofSeconds(15), Duration.ZERO);
+      new SessionOptions(Duration.ofSeconds(15), Optional.empty());
 
   /** Checks that no component is null. */
   public SessionOptions {
@@ -36,21 +37,21 @@ public record SessionOptions(Duration ttl, Duration safetyMargin) {
   }
 
   /**
-   * Sets the safety margin. A session that cannot renew its lease is lost this long before the
-   * lease can expire, with {@link LossReason#UNCONFIRMED}. Even if the store becomes reachable
-   * again, its locks and other keys remain for that long, so work that cannot be fenced has time to
-   * stop before a successor starts. There is no such time if the lease is revoked, a key is
-   * deleted, or a live session or its store is closed.
+   * Sets the safety margin, by default a fifth of the TTL. A session that cannot renew its lease is
+   * lost this long before the lease can expire, with {@link LossReason#UNCONFIRMED}. Even if the
+   * store becomes reachable again, its locks and other keys remain for that long, so work that
+   * cannot be fenced has time to stop before a successor starts. There is no such time if the lease
+   * is revoked, a key is deleted, or a live session or its store is closed.
    *
    * <p>The margin must be from zero to half of the TTL, also if it is inherited from the store;
    * otherwise opening the session throws {@link io.replistore.api.error.InvalidConfigException}.
-   * The session survives only outages that are shorter than the rest of the TTL, so raise the TTL
-   * by the margin.
+   * With up to a fifth, the session survives outages of almost two thirds of the TTL. A larger
+   * margin shortens them, so raise the TTL too.
    *
    * <p>Allow for the time to stop, the longest process pause, and clock drift: a clock that is 1 %
    * slower than the leader's uses 1 % of the TTL. Ephemeral keys and registrations have no margin.
    */
   public SessionOptions safetyMargin(Duration margin) {
-    return new SessionOptions(ttl, margin);
+    return new SessionOptions(ttl, Optional.of(margin));
   }
 }

@@ -82,6 +82,7 @@ final class SharedLog implements AutoCloseable {
   private volatile boolean isClosed;
 
   SharedLog(ManualTicker clock, InMemoryOptions options) {
+    // A copy of InMemoryOptions.settings(), which is not visible here.
     StoreSettings settings =
         new StoreSettings(
             options.limits(),

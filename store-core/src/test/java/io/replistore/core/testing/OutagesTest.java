@@ -92,14 +92,15 @@ class OutagesTest {
   }
 
   @Test
-  void loseQuorum_losesSessionsAtTheirTtl_whoseLocksAreFreeSoonAfterTheOutage() {
+  void loseQuorum_losesSessionsBeforeTheirTtl_whoseLocksAreFreeSoonAfterTheOutage() {
     var hold = store.coordination().lock("l").tryLock().orElseThrow();
     test.loseQuorum();
-    test.clock().advance(ofSeconds(14));
+    test.clock().advance(ofSeconds(11));
     assertThat(hold.isHeld()).isTrue();
     test.clock().advance(ofSeconds(1));
     assertThat(hold.isHeld()).isFalse();
 
+    test.clock().advance(ofSeconds(3));
     test.regainQuorum();
     test.clock().advance(ofSeconds(1));
 

@@ -38,11 +38,11 @@ class UpkeepTest {
   void month_withAnOpenSession_takesFewTasks() {
     Session session = store.coordination().openSession();
 
-    clock.advance(Duration.ofDays(30).plusSeconds(2));
+    clock.advance(Duration.ofDays(30).plusSeconds(1));
 
     assertThat(clock.scheduledCount()).isLessThan(100);
     assertThat(session.isAlive()).isTrue();
-    assertThat(store.leases().timeToLive(session.lease()).remaining()).hasSeconds(13);
+    assertThat(store.leases().timeToLive(session.lease()).remaining()).hasSeconds(14);
   }
 
   /** After a failure, the job also polls for rerun requests. */
@@ -84,7 +84,7 @@ class UpkeepTest {
 
     clock.advance(Duration.ofHours(1));
 
-    assertThat(requests).hasValue(720);
+    assertThat(requests).hasValue(1_800);
   }
 
   /** Nothing is omitted behind another ticker. The longest TTL needs checkpoints. */

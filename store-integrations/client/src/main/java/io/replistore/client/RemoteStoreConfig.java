@@ -71,7 +71,7 @@ public final class RemoteStoreConfig {
     private Optional<Login.User> user = Optional.empty();
     private Duration requestTimeout = StoreSettings.REQUEST_TIMEOUT_DEFAULT;
     private Duration sessionTtl = SessionOptions.DEFAULT.ttl();
-    private Duration sessionSafetyMargin = Duration.ZERO;
+    private Optional<Duration> sessionSafetyMargin = Optional.empty();
     private StoreLimits limits = StoreLimits.DEFAULT;
     private OptionalLong memoryBytes = OptionalLong.empty();
     private boolean isPlaintextAllowed;
@@ -172,10 +172,10 @@ public final class RemoteStoreConfig {
     /**
      * Sets the {@linkplain SessionOptions#safetyMargin(Duration) safety margin} of the default
      * session, and of sessions that set none: how long before its lease can expire a holder gives
-     * up. At most half of the session TTL; the default is zero.
+     * up. At most half of the session TTL; the default is a fifth of each session's TTL.
      */
     public Builder sessionSafetyMargin(Duration margin) {
-      sessionSafetyMargin = Objects.requireNonNull(margin, "margin");
+      sessionSafetyMargin = Optional.of(Objects.requireNonNull(margin, "margin"));
       return this;
     }
 

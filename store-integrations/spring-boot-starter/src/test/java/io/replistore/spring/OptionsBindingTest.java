@@ -128,7 +128,7 @@ class OptionsBindingTest extends StoredPropertiesFixture {
     if (value instanceof Record) {
       for (RecordComponent part : value.getClass().getRecordComponents()) {
         String below = name + "." + DataObjectPropertyName.toDashedForm(part.getName());
-        if (List.of("timeout", "keepFor").contains(part.getName())) {
+        if (List.of("timeout", "keepFor", "safetyMargin").contains(part.getName())) {
           all.add(below + "=7s");
         } else {
           all.addAll(arguments(below, part.getAccessor().invoke(value)));

@@ -7,6 +7,7 @@ import io.replistore.api.internal.MessageText;
 import io.replistore.core.internal.common.memory.MemoryBudget;
 import io.replistore.core.internal.recipes.session.SafetyMargins;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * The validated options that members, clients and in-memory stores have in common.
@@ -17,18 +18,18 @@ public record StoreSettings(
     StoreLimits limits,
     Duration requestTimeout,
     Duration sessionTtl,
-    Duration sessionSafetyMargin,
+    Optional<Duration> sessionSafetyMargin,
     MemoryBudget memory) {
   public static final Duration REQUEST_TIMEOUT_DEFAULT = Duration.ofSeconds(5);
 
   public StoreSettings {
     checkSessionTtl(sessionTtl, limits);
-    SafetyMargins.checkDefault(sessionSafetyMargin, sessionTtl, limits);
+    sessionSafetyMargin.ifPresent(margin -> SafetyMargins.checkDefault(margin, sessionTtl, limits));
   }
 
   /** With the default timeout and session. */
   public StoreSettings(StoreLimits limits, MemoryBudget memory) {
-    this(limits, REQUEST_TIMEOUT_DEFAULT, SessionOptions.DEFAULT.ttl(), Duration.ZERO, memory);
+    this(limits, REQUEST_TIMEOUT_DEFAULT, SessionOptions.DEFAULT.ttl(), Optional.empty(), memory);
   }
 
   /** The options of the default session, and of sessions that set none. */

@@ -33,7 +33,7 @@ class FailoverTimeTest {
   /** The last acknowledged renewal was sent before the partition, so the TTL counts from there. */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void leaderIsPartitioned_stopsWithinItsTtl_andItsSuccessorStartsSoonAfter(boolean leadsRaft) {
+  void leaderIsPartitioned_stopsOneMarginBeforeItsSuccessorStarts(boolean leadsRaft) {
     Simulation simulation = Simulation.current();
     SimulatedCluster cluster = simulation.cluster();
     SimulatedMember raftLeader = cluster.leader();
@@ -53,8 +53,9 @@ class FailoverTimeTest {
 
     assertThat(elected).isLessThan(partitioned.plus(TTL));
     Duration expired = leadsRaft ? elected.plus(TTL).plus(RECONNECT_TIME) : partitioned.plus(TTL);
-    assertThat(first.end().join()).isLessThan(partitioned.plus(TTL));
-    assertThat(second.start().join()).isBetween(first.end().join(), expired.plus(ALLOWANCE));
+    Duration safe = first.end().join().plus(TTL.dividedBy(5));
+    assertThat(safe).isLessThan(partitioned.plus(TTL));
+    assertThat(second.start().join()).isBetween(safe, expired.plus(ALLOWANCE));
   }
 
   private static Tenure join(SimulatedMember member) {

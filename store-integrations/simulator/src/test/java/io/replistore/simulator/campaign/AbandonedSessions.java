@@ -3,6 +3,7 @@ package io.replistore.simulator.campaign;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.coordination.LeaderWorker;
 import io.replistore.api.coordination.Session;
+import io.replistore.api.coordination.SessionOptions;
 import io.replistore.simulator.SimulatedNetwork;
 import io.replistore.simulator.SimulatedProcess;
 import io.replistore.simulator.Simulation;
@@ -62,7 +63,8 @@ final class AbandonedSessions {
     operator.attempt(holder, any -> closed.close());
     await(() -> !isLeading);
     // Twice the margin covers the slowest clock.
-    Duration margin = operator.deployment.plan.tuning().ofClient().sessionSafetyMargin();
+    SessionOptions options = operator.deployment.plan.tuning().ofClient().sessions();
+    Duration margin = options.safetyMargin().orElse(options.ttl().dividedBy(5));
     simulation.sleep(margin.multipliedBy(2).plus(rest));
     simulation.network().heal();
 

@@ -136,7 +136,7 @@ class GracefulStopTest {
             StoreLimits.builder().build(),
             StoreSettings.REQUEST_TIMEOUT_DEFAULT,
             Duration.ofSeconds(15),
-            Duration.ZERO,
+            Optional.empty(),
             MemoryBudget.onHeap(OptionalLong.empty()));
     return Client.open(
         new Client.Settings(

@@ -6,6 +6,7 @@ import io.replistore.core.internal.common.memory.MemoryBudget;
 import io.replistore.core.internal.frontend.StoreSettings;
 import io.replistore.raft.RaftStoreConfig;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 
@@ -116,26 +117,32 @@ record Tuning(
         : Duration.ofSeconds(sessionTtlSeconds);
   }
 
+  /** The workloads' own sessions keep the smallest margin, which hides no late loss. */
+  private Optional<Duration> sessionSafetyMargin() {
+    return clocks == Clocks.EXACT
+        ? Optional.empty()
+        : Optional.of(clocks.safetyMargin(sessionTtl()));
+  }
+
   StoreSettings ofClient() {
     return new StoreSettings(
         limits,
         StoreSettings.REQUEST_TIMEOUT_DEFAULT,
         sessionTtl(),
-        clocks.safetyMargin(sessionTtl()),
+        sessionSafetyMargin(),
         MemoryBudget.onHeap(OptionalLong.empty()));
   }
 
   void applyTo(RaftStoreConfig.Builder config) {
-    Duration sessionTtl = sessionTtl();
     config
         .electionTimeout(Duration.ofMillis(electionMillis))
         .snapshotEntries(snapshotEntries)
         .snapshotLogBytes(snapshotLogBytes)
         .corruptionCheckInterval(Duration.ofMillis(corruptionCheckMillis))
-        .sessionTtl(sessionTtl)
-        .sessionSafetyMargin(clocks.safetyMargin(sessionTtl))
+        .sessionTtl(sessionTtl())
         .autoCompaction(compaction)
         .limits(limits);
+    sessionSafetyMargin().ifPresent(config::sessionSafetyMargin);
     cacheBytes.ifPresent(config::cacheBytes);
     if (leaderLeaseReads) {
       config.leaderLeaseReads();

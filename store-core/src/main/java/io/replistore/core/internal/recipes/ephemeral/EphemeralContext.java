@@ -3,6 +3,7 @@ package io.replistore.core.internal.recipes.ephemeral;
 import io.replistore.api.coordination.Session;
 import io.replistore.api.coordination.SessionOptions;
 import io.replistore.api.lease.LeaseId;
+import io.replistore.api.registry.RegistrationOptions;
 import io.replistore.core.internal.common.threads.Tasks;
 import io.replistore.core.internal.recipes.runtime.RecipeContext;
 import io.replistore.core.time.Ticker;
@@ -30,6 +31,11 @@ public record EphemeralContext(
     AttemptQueue attempts,
     RecipeContext recipes,
     Duration ttl) {
+
+  /** Without a safety margin, because the key is not a lock. */
+  static SessionOptions sessionFor(RegistrationOptions key) {
+    return SessionOptions.DEFAULT.ttl(key.ttl()).safetyMargin(Duration.ZERO);
+  }
 
   Ticker ticker() {
     return recipes.ticker();

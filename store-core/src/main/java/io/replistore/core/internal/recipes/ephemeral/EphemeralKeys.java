@@ -7,7 +7,6 @@ import io.replistore.api.cluster.StoreStatus;
 import io.replistore.api.coordination.EphemeralKey;
 import io.replistore.api.coordination.LossReason;
 import io.replistore.api.coordination.Session;
-import io.replistore.api.coordination.SessionOptions;
 import io.replistore.api.error.EmptyKeyException;
 import io.replistore.api.error.KeyExistsException;
 import io.replistore.api.error.LeaseNotFoundException;
@@ -40,8 +39,7 @@ public record EphemeralKeys(RecipeStore store, EphemeralContext context) {
     boolean isStarting = chosen.retries() && isMemberWithoutLeader();
     Optional<Session> session = Optional.empty();
     try {
-      // Without the store's safety margin, because the key is not a lock.
-      Session opened = context.open().apply(SessionOptions.DEFAULT.ttl(chosen.ttl()));
+      Session opened = context.open().apply(EphemeralContext.sessionFor(chosen));
       session = Optional.of(opened);
       TxnResult result = put(key, value, opened, chosen.replaces());
       if (result.succeeded()) {

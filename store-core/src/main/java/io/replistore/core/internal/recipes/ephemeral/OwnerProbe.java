@@ -71,7 +71,7 @@ final class OwnerProbe {
     return false;
   }
 
-  /** A session is renewed when a third of its TTL has passed. */
+  /** A session is renewed when a third of its TTL has passed, or earlier. */
   private static boolean expectsRenewal(LeaseStatus status) {
     return status.granted().compareTo(AWAITED_TTL_MAX) <= 0
         && status.remaining().plus(RESOLUTION).compareTo(status.granted().dividedBy(2)) > 0;

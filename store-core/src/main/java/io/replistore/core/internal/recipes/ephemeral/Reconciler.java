@@ -6,7 +6,6 @@ import io.replistore.api.Revision;
 import io.replistore.api.coordination.LossListener;
 import io.replistore.api.coordination.LossReason;
 import io.replistore.api.coordination.Session;
-import io.replistore.api.coordination.SessionOptions;
 import io.replistore.api.error.KeyExistsException;
 import io.replistore.api.error.LeaseNotFoundException;
 import io.replistore.api.error.StoreException;
@@ -191,10 +190,7 @@ final class Reconciler implements RecipeLoop.Recipe {
 
   /** The owner gets the session outside the loop, which drops a result once it has ended. */
   private CompletableFuture<Session> openSession() {
-    return context
-        .sessions()
-        .apply(SessionOptions.DEFAULT.ttl(options.ttl()))
-        .thenApply(owner::keep);
+    return context.sessions().apply(EphemeralContext.sessionFor(options)).thenApply(owner::keep);
   }
 
   private void adopt(Session opened) {

@@ -6,7 +6,7 @@ import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.internal.MessageText;
 import java.time.Duration;
 
-/** Validates the safety margin of a session. */
+/** The default and the limits of a session's safety margin. */
 public final class SafetyMargins {
   private SafetyMargins() {}
 
@@ -16,10 +16,15 @@ public final class SafetyMargins {
   }
 
   static void check(SessionOptions options) {
-    check("safetyMargin", options.safetyMargin(), options.ttl());
+    options.safetyMargin().ifPresent(margin -> check("safetyMargin", margin, options.ttl()));
   }
 
-  /** With this limit, a margin at most doubles the rate of renewals. */
+  /** The store may grant another TTL than the one in {@code options}. */
+  static Duration of(SessionOptions options, Duration grantedTtl) {
+    return options.safetyMargin().orElse(grantedTtl.dividedBy(5));
+  }
+
+  /** With this limit, a margin at most quadruples the rate of renewals. */
   private static void check(String option, Duration margin, Duration ttl) {
     Duration max = ttl.dividedBy(2);
     if (margin.isNegative()) {

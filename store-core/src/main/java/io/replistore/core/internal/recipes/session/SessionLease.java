@@ -27,6 +27,7 @@ import io.replistore.core.internal.recipes.runtime.RequestFailures;
 import io.replistore.core.internal.recipes.session.RecipeKeys.Tickets;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -41,25 +42,23 @@ import org.jspecify.annotations.Nullable;
  * A lease that renews itself, until it is ended or lost.
  *
  * <pre>
- *   sent            sent            sent                    deadline
- *    |---- ttl/3 ----|---- ttl/3 ----|---- ttl after the last that was acknowledged ----|
+ *   sent         sent, and acknowledged      deadline      expiry
+ *    |-- interval --|-------- validity --------|-- margin --|
  * </pre>
  *
- * <p>A safety margin shortens the TTL in all these times. After the deadline, nothing frees the
- * keys until the margin has passed, because the application may still be stopping its work.
+ * <p>After the deadline, nothing frees the keys until the safety margin has passed, because the
+ * application may still be stopping its work.
  *
  * <p>A member that cannot apply writes can still reach the leader, but cannot use what its sessions
  * hold. Its renewals therefore count as sent when the stall began, so the session is lost, and its
- * lease revoked, once the stall has lasted for a TTL.
+ * lease revoked, once the stall has outlasted the validity.
  *
  * <p>No lock is held while anything else is called.
  */
 public final class SessionLease {
   private static final Log log = Slf4jLog.of(SessionLease.class);
 
-  private static final int RENEWALS_PER_TTL = 3;
-
-  /** After a failed renewal, the next one follows within the TTL divided by this. */
+  /** After a failed renewal, the next one follows within the validity divided by this. */
   private static final int RETRIES_PER_TTL = 12;
 
   /** The maximum number of acquisitions and claims per lease. */
@@ -76,6 +75,8 @@ public final class SessionLease {
 
   /** How long a renewal keeps the session alive: the TTL minus the margin. */
   private final Duration validity;
+
+  private final Duration interval;
 
   private final long grantSentNanos;
   private final Revocations revocations;
@@ -142,19 +143,21 @@ public final class SessionLease {
     this.ttl = granted.ttl();
     this.margin = margin;
     this.validity = ttl.minus(margin);
+    // A margin of up to a fifth shortens the interval, and not the outage that a session survives.
+    this.interval = Collections.max(List.of(ttl.dividedBy(3).minus(margin), validity.dividedBy(6)));
     this.grantSentNanos = sentNanos;
     this.revocations = revocations;
     this.onEnd = onEnd;
     this.events = context.events();
     this.loss = new LossSignal(context);
     this.deadlineNanos = Nanos.plus(sentNanos, Nanos.of(validity));
-    this.announcement = local.announce(id, validity.dividedBy(RENEWALS_PER_TTL));
+    this.announcement = local.announce(id, interval);
   }
 
   /** Begins to renew. Called once. */
   void start() {
     // Counted from the request like the deadline, or a slow grant would never be renewed in time.
-    renewIn(validity.dividedBy(RENEWALS_PER_TTL).minusNanos(ticker.nanos() - grantSentNanos));
+    renewIn(interval.minusNanos(ticker.nanos() - grantSentNanos));
     watchDeadline();
   }
 
@@ -233,7 +236,6 @@ public final class SessionLease {
       return;
     }
     Duration stalled = stall.get();
-    Duration interval = validity.dividedBy(RENEWALS_PER_TTL);
     if (stalled.compareTo(validity.minus(interval)) >= 0) {
       // The revocation may fail, and then the lease should not outlast the session by much.
       renewIn(validity.dividedBy(RETRIES_PER_TTL));
@@ -243,8 +245,7 @@ public final class SessionLease {
     Duration retry = validity.dividedBy(RETRIES_PER_TTL);
     // A renewal during a stall extends nothing, so the next one should follow the stall's end soon.
     boolean isStalled = stalled.compareTo(retry) >= 0;
-    renewIn(
-        isStalled ? retry : validity.minus(stalled).dividedBy(RENEWALS_PER_TTL), regularRenewal);
+    renewIn(isStalled ? retry : interval.minus(stalled), regularRenewal);
     var _ =
         store
             .leases()
@@ -301,7 +302,7 @@ public final class SessionLease {
 
     @Override
     public long intervalNanos() {
-      return Nanos.of(validity) / RENEWALS_PER_TTL;
+      return Nanos.of(interval);
     }
 
     @Override

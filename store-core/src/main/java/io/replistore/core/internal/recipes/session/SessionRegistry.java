@@ -230,10 +230,11 @@ public final class SessionRegistry implements AutoCloseable {
 
   private SessionLease keep(
       AsyncStore store, Lease granted, long sentNanos, SessionOptions options) {
+    Duration margin = SafetyMargins.of(options, granted.ttl());
     SessionLease lease =
-        new SessionLease(
-            store, context, granted, sentNanos, revocations, options.safetyMargin(), this::onEnd);
-    journal.add(granted.id(), options.safetyMargin());
+        new SessionLease(store, context, granted, sentNanos, revocations, margin, this::onEnd);
+    // A crashed process needs no time to stop, and a long TTL must not delay its successor.
+    journal.add(granted.id(), options.safetyMargin().orElse(Duration.ZERO));
     kept.add(lease);
     lease.start();
     if (closed) {

@@ -86,9 +86,10 @@ class LockFaultTest {
   @Test
   void partitionedHolder_detectsTheLossBeforeAnotherCanAcquire() {
     HeldLock held = lock.lock(LONG);
-    clock.advance(TTL.dividedBy(3)); // to its first renewal
+    Duration validity = TTL.minus(TTL.dividedBy(5));
+    clock.advance(validity.dividedBy(6)); // to its first renewal
     process.network.setUnreachable(true);
-    clock.advance(TTL.minusNanos(1));
+    clock.advance(validity.minusNanos(1));
     assertThat(held.isHeld()).isTrue();
     assertThat(otherLock.tryLock()).isEmpty();
     List<Long> keysWhenLost = new ArrayList<>();
@@ -342,6 +343,8 @@ class LockFaultTest {
     assertThat(waiter.failure())
         .isInstanceOfSatisfying(
             HoldLostException.class, e -> assertThat(e.reason()).isEqualTo(LossReason.UNCONFIRMED));
+    process.ticker.wakeUp();
+    clock.advance(TTL.dividedBy(5));
     assertThat(keys()).isZero(); // other clients need not wait for the lease to expire
   }
 

@@ -22,6 +22,7 @@ import io.replistore.core.internal.recipes.TestContexts;
 import io.replistore.core.internal.recipes.coordination.RecipeStores;
 import io.replistore.core.internal.recipes.coordination.Recipes;
 import io.replistore.core.internal.recipes.election.RecordingCandidate;
+import io.replistore.core.testing.TestStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +30,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A holder with a safety margin gives up early, and its keys remain meanwhile. */
 class SafetyMarginTest extends ScriptedFixture {
@@ -44,7 +48,7 @@ class SafetyMarginTest extends ScriptedFixture {
               new SessionRegistry(
                   RecipeStores.of(network.view()),
                   TestContexts.of(task -> own.execute(task), clock),
-                  new SessionOptions(TTL, MARGIN)))
+                  SessionOptions.DEFAULT.safetyMargin(MARGIN)))
           .over(network.view(), RecipeStores.of(network.view()));
 
   private Claim claim() {
@@ -125,14 +129,57 @@ class SafetyMarginTest extends ScriptedFixture {
     assertThat(ticker.scheduled()).isZero();
   }
 
-  @Test
-  void renewals_areSentThreeTimesPerShortenedTtl() {
-    Session session = recipes.openSession(o -> o.safetyMargin(TTL).ttl(TTL.multipliedBy(2)));
+  @ParameterizedTest
+  @CsvSource({"0, 12", "1, 15", "3, 30", "6, 40"})
+  void renewals_areMoreFrequentWithALargerMargin(int marginSeconds, int perMinute) {
+    Session session = recipes.openSession(o -> o.safetyMargin(Duration.ofSeconds(marginSeconds)));
 
-    clock.advance(TTL.multipliedBy(10));
+    clock.advance(Duration.ofMinutes(1));
 
     assertThat(session.isAlive()).isTrue();
-    assertThat(script.count("async.leases.keepAlive")).isEqualTo(30);
+    assertThat(script.count("async.leases.keepAlive")).isEqualTo(perMinute);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1_500, 5_000, 15_000, 60_000})
+  void defaultMargin_isAFifthOfTheSessionsOwnTtl_S8_15(int ttlMillis) {
+    Duration ttl = Duration.ofMillis(ttlMillis);
+    try (TestStore test = TestStore.open()) {
+      Session session = test.store().namespace("/n/").coordination().openSession(o -> o.ttl(ttl));
+      test.loseQuorum();
+
+      test.clock().advance(ttl.minus(ttl.dividedBy(5)).minus(NANO));
+      assertThat(session.isAlive()).isTrue();
+      test.clock().advance(NANO);
+      assertThat(session.isAlive()).isFalse();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1_500, 15_000})
+  void defaultMargin_survivesAnOutageOfThreeFifthsOfTheTtl_wheneverItBegins(int ttlMillis) {
+    Duration ttl = Duration.ofMillis(ttlMillis);
+    try (TestStore test = TestStore.open(o -> o.sessionTtl(ttl))) {
+      HeldLock held = test.store().coordination().lock("l").lock(LONG);
+      for (int moment = 0; moment < 40; moment++) {
+        test.clock().advance(ttl.plus(ttl.multipliedBy(moment).dividedBy(101)));
+        test.loseQuorum();
+        test.clock().advance(ttl.multipliedBy(3).dividedBy(5).minus(NANO));
+        test.regainQuorum();
+      }
+      test.clock().advance(ttl);
+
+      assertThat(held.isHeld()).isTrue();
+    }
+  }
+
+  @Test
+  void ephemeralKey_hasNoMargin_soItIsRenewedThreeTimesPerTtl() {
+    var _ = recipes.ephemeralKey("k", "v", o -> o);
+
+    clock.advance(TTL);
+
+    assertThat(script.count("async.leases.keepAlive")).isEqualTo(3);
   }
 
   @Test

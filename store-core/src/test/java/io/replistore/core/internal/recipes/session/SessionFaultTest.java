@@ -140,8 +140,8 @@ class SessionFaultTest extends ScriptedFixture {
   }
 
   @Test
-  void memberStalls_forATtl_losesAndRevokesTheSession() {
-    Session session = recipes.openSession();
+  void memberStalls_forATtl_losesAndRevokesASessionWithoutAMargin() {
+    Session session = recipes.openSession(o -> o.safetyMargin(Duration.ZERO));
     stall = () -> Duration.ofNanos(clock.nanos());
     clock.advance(TTL.minusNanos(1));
     assertThat(session.isAlive()).isTrue();
@@ -151,10 +151,10 @@ class SessionFaultTest extends ScriptedFixture {
   }
 
   @Test
-  void memberStalls_forMostOfATtl_keepsTheSession() {
+  void memberStalls_forTwoThirdsOfATtl_keepsTheSession() {
     Session session = recipes.openSession();
     stall = () -> Duration.ofNanos(clock.nanos());
-    clock.advance(TTL.multipliedBy(5).dividedBy(6));
+    clock.advance(TTL.multipliedBy(2).dividedBy(3));
     stall = () -> Duration.ZERO;
     clock.advance(TTL);
     assertThat(session.isAlive()).isTrue();

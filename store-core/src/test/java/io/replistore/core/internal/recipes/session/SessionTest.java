@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 
 class SessionTest {
   private static final Duration TTL = Duration.ofSeconds(9);
+  private static final Duration MARGIN = TTL.dividedBy(5);
 
   private final ManualTicker clock = new ManualTicker();
   private final ReplicatedStore store = InMemoryStore.create(o -> o.ticker(clock));
@@ -104,11 +105,11 @@ class SessionTest {
   }
 
   @Test
-  void renewals_occurThreeTimesPerTtl() {
+  void renewals_occurSixTimesBeforeTheMargin() {
     Session session = open(store.coordination());
 
-    for (int third = 0; third < 30; third++) {
-      clock.advance(TTL.dividedBy(3));
+    for (int renewal = 0; renewal < 30; renewal++) {
+      clock.advance(TTL.minus(MARGIN).dividedBy(6));
       assertThat(store.leases().timeToLive(session.lease()).remaining()).isEqualTo(TTL);
     }
   }
@@ -146,7 +147,7 @@ class SessionTest {
   void paused_beyondTheTtl_detectsTheLossBeforeAnythingElseRuns() {
     Session session = open(pausable);
     process.pause();
-    clock.advance(TTL.minusNanos(1));
+    clock.advance(TTL.minus(MARGIN).minusNanos(1));
     assertThat(session.isAlive()).isTrue();
     clock.advance(Duration.ofNanos(1));
 
@@ -312,6 +313,7 @@ class SessionTest {
     clock.advance(TTL.dividedBy(2));
 
     process.wakeUp();
+    clock.advance(MARGIN);
 
     assertThat(losses).containsExactly(LossReason.UNCONFIRMED);
     assertThat(store.leases().timeToLive(session.lease()).keys())

@@ -48,7 +48,8 @@ import org.springframework.util.unit.DataSize;
  * @param sessionTtl How long the leaderships, partitions, locks and registration of a crashed or
  *     partitioned instance last.
  * @param sessionSafetyMargin How long before another instance can take over a partitioned instance
- *     gives up its leaderships, partitions and locks. At most half of the session TTL.
+ *     gives up its leaderships, partitions and locks. At most half of the session TTL; by default a
+ *     fifth.
  * @param electionTimeout Time without a heartbeat from the leader before an election starts.
  * @param corruptionCheckInterval How often the instances compare hashes of their data. Zero turns
  *     the check off.
@@ -113,7 +114,7 @@ public record ReplistoreProperties(
     @DefaultValue("false") boolean plaintextAllowed,
     @DefaultValue("5s") Duration requestTimeout,
     @DefaultValue("15s") Duration sessionTtl,
-    @DefaultValue("0s") Duration sessionSafetyMargin,
+    @Nullable Duration sessionSafetyMargin,
     @DefaultValue("400ms") Duration electionTimeout,
     @DefaultValue("1h") Duration corruptionCheckInterval,
     @DefaultValue("7d") String finalizeUpgradeAfter,

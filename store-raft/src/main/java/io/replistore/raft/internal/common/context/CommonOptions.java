@@ -8,7 +8,7 @@ import io.replistore.raft.RaftStoreConfig;
 public final class CommonOptions {
   private CommonOptions() {}
 
-  /** Validates and returns the options that a member has in common with other stores. */
+  /** The options that a member has in common with other stores. Throws if one is invalid. */
   public static StoreSettings of(RaftStoreConfig config) {
     return new StoreSettings(
         config.limits(),
