@@ -33,10 +33,18 @@ import java.util.function.Consumer;
  * other views. If all keys are deleted and the reader rejects the defaults, the last values do not
  * survive a restart.
  *
- * <p><b>Without a leader.</b> The configuration is available as soon as the view has been created.
- * The configuration is read from the local data of this member, so an application can start while
- * no other member is reachable. A member that has opened without catching up with a leader shows
- * its old values, or the defaults if it is new, until the view is {@link #ready}.
+ * <p><b>The first load.</b> A read waits for it, because the defaults need evidence that nothing is
+ * stored. If no leader responds within 1 second, it uses the data of this member or of a client's
+ * server, which may be old until the view is {@link #ready}. Without such data:
+ *
+ * <ul>
+ *   <li>A client throws once the request timeout has passed since the view was opened.
+ *   <li>A member that knows of a cluster keeps waiting and logs why, because the cluster's recovery
+ *       may need its process.
+ *   <li>An initial member that knows of no cluster uses the defaults, because the other initial
+ *       members may start only after it.
+ *   <li>A store with a manual clock throws, and never waits.
+ * </ul>
  *
  * <p><b>Changes.</b> {@link #change} validates a change with the reader before writing it. The keys
  * can also be put directly, but that is not validated: invalid content is then rejected by every
@@ -68,10 +76,11 @@ public interface ConfigView<T> extends AutoCloseable {
   Bytes prefix();
 
   /**
-   * The last valid configuration.
+   * The last valid configuration, after waiting for the first load.
    *
    * @throws UnavailableException if the reader rejects the content, and no earlier valid
-   *     configuration is known
+   *     configuration is known; or if the first load has not finished in time
+   * @throws LimitExceededException while there are more than 10,000 values, or more than 16 MiB
    */
   ConfigVersion<T> current();
 
@@ -85,8 +94,8 @@ public interface ConfigView<T> extends AutoCloseable {
 
   /**
    * Completes when the view has read the content of the store, as it was at some moment after the
-   * view was created, and has accepted or rejected it. The future may complete on a thread of the
-   * store. Every call returns a new future.
+   * view was created, and has accepted or rejected it. This waits for a leader. The future may
+   * complete on a thread of the store. Every call returns a new future.
    *
    * @return a future that fails with {@link StoreClosedException} if the view or the store is
    *     closed first, and with {@link LimitExceededException} if there are more than 10,000 values,
@@ -128,8 +137,8 @@ public interface ConfigView<T> extends AutoCloseable {
   ConfigVersion<T> change(Consumer<ConfigEdit> edit);
 
   /**
-   * Calls {@code listener} for every change from now on. To miss none, first add the listener and
-   * then call {@link #current}.
+   * Calls {@code listener} for every change from now on, and for the first load if the content is
+   * still unknown. To miss none, first add the listener and then call {@link #current}.
    */
   Subscription addListener(ConfigListener<T> listener);
 

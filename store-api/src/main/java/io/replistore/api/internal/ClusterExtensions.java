@@ -5,8 +5,8 @@ import io.replistore.api.cluster.MemberId;
 import java.util.Map;
 
 /**
- * The attributes of members, with which gateways and servers inform each other. Only for
- * Replistore's own modules: it may change in any release.
+ * The attributes of members, with which gateways and servers inform each other, and the state of
+ * this member's data. Only for Replistore's own modules: it may change in any release.
  */
 public interface ClusterExtensions {
   /** Returns the extensions of {@code cluster}. A client or a wrapper has no attributes. */
@@ -39,4 +39,9 @@ public interface ClusterExtensions {
    *     than 4096 characters, or if there are 16 attributes already
    */
   void setAttribute(String name, String value);
+
+  /** Returns what this member's data proves. Does not block. */
+  default LocalData localData() {
+    return LocalData.PRESENT;
+  }
 }

@@ -12,7 +12,6 @@ import java.util.concurrent.CompletableFuture;
  *
  * <pre>{@code
  * try (KeySpaceView<String, Long> view = limits.view()) {
- *   view.ready().join();
  *   long limit = view.snapshot().map().getOrDefault("orders", 100L);
  * }
  * }</pre>
@@ -27,7 +26,7 @@ public interface KeySpaceView<K, V> extends AutoCloseable {
    */
   LiveView bytes();
 
-  /** The latest snapshot. Does not block, and takes no lock. */
+  /** The latest snapshot, after waiting for the first load; see {@link LiveView#snapshot}. */
   KeySpaceSnapshot<K, V> snapshot();
 
   /**
@@ -39,7 +38,7 @@ public interface KeySpaceView<K, V> extends AutoCloseable {
     return Optional.ofNullable(snapshot().map().get(key));
   }
 
-  /** Completes when the initial load has finished; see {@link LiveView#ready}. */
+  /** Completes when a leader has confirmed the content; see {@link LiveView#ready}. */
   CompletableFuture<KeySpaceSnapshot<K, V>> ready();
 
   /** Completes when the view is at {@code revision} or later; see {@link LiveView#await}. */

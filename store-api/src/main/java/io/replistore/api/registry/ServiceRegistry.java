@@ -35,7 +35,6 @@ import java.util.function.UnaryOperator;
  * ServiceRegistry registry = store.coordination().registry("main");
  * Registration self = registry.register(ServiceInstance.of("orders", "10.0.0.1:8080"));
  * try (ServiceView payments = registry.follow("payments")) {
- *   payments.ready().join();
  *   ServiceInstance one = payments.instances().get(0);
  * }
  * self.close();

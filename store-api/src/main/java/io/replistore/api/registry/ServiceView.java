@@ -20,15 +20,16 @@ public interface ServiceView extends AutoCloseable {
   String service();
 
   /**
-   * The registered instances in the order of their ids; empty before the view is ready. The list is
-   * immutable. A call decodes only the instances that have changed since the previous one.
+   * The registered instances in the order of their ids, after waiting for the first load like
+   * {@link LiveView#snapshot}. The list is immutable. A call decodes only the instances that have
+   * changed since the previous one.
    */
   List<ServiceInstance> instances();
 
   /** The instance with that id; empty if it is not registered. */
   Optional<ServiceInstance> find(String id);
 
-  /** Completes when the initial load has finished; see {@link LiveView#ready}. */
+  /** Completes when a leader has confirmed the content; see {@link LiveView#ready}. */
   CompletableFuture<Void> ready();
 
   /** Completes when the view is at {@code revision} or later; see {@link LiveView#await}. */

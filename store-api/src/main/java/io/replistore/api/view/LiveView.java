@@ -23,19 +23,26 @@ import java.util.concurrent.CompletableFuture;
  * is partitioned from the cluster, its views do not change, although they are still {@link
  * State#LIVE}; {@code store.status()} reports whether there is a leader.
  *
+ * <p><b>The first load.</b> A read waits for it, so it never reports a key as absent because the
+ * content is unknown. Once the request timeout has passed since the view was opened, a read throws
+ * {@link UnavailableException} at once, until the view has loaded. On a manual clock it never
+ * waits. If no leader responds within 1 second, a member with data loads that data, which may be
+ * old. {@link #ready} waits for a leader.
+ *
  * <p><b>Without a leader.</b> Listing the range needs a leader, watching it does not. If there is
  * no leader when the range has to be listed, the view stays {@link State#STARTING} or {@link
  * State#RELISTING}, keeps its last content, and retries at least every 5 seconds; {@link #failure}
  * returns the last error. It does the same while a client lacks the permission to read the range,
- * which raises {@link io.replistore.api.cluster.Alarm#RECIPE_BLOCKED} and fails the pending futures
- * of {@link #ready} and {@link #await}.
+ * or while the range exceeds the {@linkplain ViewOptions limits}. Both raise {@link
+ * io.replistore.api.cluster.Alarm#RECIPE_BLOCKED} and fail the pending futures of {@link #ready}
+ * and {@link #await}.
  *
- * <p><b>Threads.</b> Thread-safe. No call blocks, and reads take no lock. A view is not garbage
- * collected while it is open: end it with {@link #close}, or by closing the store.
+ * <p><b>Threads.</b> Thread-safe. After the first load, no call blocks, and reads take no lock. A
+ * view is not garbage collected while it is open: end it with {@link #close}, or by closing the
+ * store.
  *
  * <pre>{@code
  * try (LiveView config = store.watch().view(KeyRange.prefix("/config/"))) {
- *   config.ready().join();
  *   config.addListener(update -> reload(update.after()));
  *   String rate = config.get("/config/rate").map(KeyValue::valueUtf8).orElse("100");
  * }
@@ -44,13 +51,11 @@ import java.util.concurrent.CompletableFuture;
 public interface LiveView extends AutoCloseable {
   /** The state of a view. */
   enum State {
-    /** The view has not loaded its range yet, and is empty. */
+    /** No leader has confirmed the content yet. It is unknown, or this member's local data. */
     STARTING,
     /** The view is loaded, and follows the changes of the store. */
     LIVE,
-    /**
-     * The view has missed changes and is reloading its range; it keeps its last content meanwhile.
-     */
+    /** The view has missed changes or outgrown its limits, and is reloading its range. */
     RELISTING,
     /** The view has ended, by {@link #close} or a {@link #failure}, and keeps its last content. */
     CLOSED
@@ -59,7 +64,14 @@ public interface LiveView extends AutoCloseable {
   /** Returns the range that the view shows. */
   KeyRange range();
 
-  /** Returns the latest snapshot. */
+  /**
+   * Returns the latest snapshot, after waiting for the first load. All reads use this method.
+   *
+   * @throws UnavailableException if the view has not loaded within the request timeout
+   * @throws LimitExceededException while the range exceeds the limits of the view
+   * @throws io.replistore.api.error.NotPermittedException if a client may not load the range
+   * @throws StoreClosedException if the view or the store was closed before the first load
+   */
   ViewSnapshot snapshot();
 
   /** Returns the entry of {@code key} in the latest snapshot; empty if the key does not exist. */
@@ -82,8 +94,9 @@ public interface LiveView extends AutoCloseable {
   }
 
   /**
-   * Completes with a snapshot when the initial load has finished. The future may complete on a
-   * thread of the store; see {@link io.replistore.api.AsyncStore}. Every call returns a new future.
+   * Completes with a snapshot when the view has every write that was acknowledged before it was
+   * opened. This waits for a leader, without a time limit. The future may complete on a thread of
+   * the store; see {@link io.replistore.api.AsyncStore}. Every call returns a new future.
    *
    * @return a future that fails with {@link StoreClosedException} if the view or the store is
    *     closed first, and with {@link LimitExceededException} if the range exceeds the limits of

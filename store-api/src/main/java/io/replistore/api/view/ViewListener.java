@@ -31,9 +31,9 @@ public interface ViewListener {
   void onChanged(ViewUpdate update);
 
   /**
-   * Called when the initial load has finished. The content of {@code snapshot} was already reported
-   * by {@link #onChanged}. A listener that is added later also receives this call, after the
-   * current content. Does nothing by default.
+   * Called when a leader has confirmed the initial load; see {@link LiveView#ready}. The content of
+   * {@code snapshot} was already reported by {@link #onChanged}. A listener that is added later
+   * also receives this call, after the current content. Does nothing by default.
    */
   default void onReady(ViewSnapshot snapshot) {}
 

@@ -3,10 +3,10 @@ package io.replistore.api.view;
 import io.replistore.api.error.InvalidArgumentException;
 
 /**
- * The limits of a view. If the content of a view exceeds one of them, the view ends with {@link
+ * The limits of a view. While the range exceeds one of them, reads of the view throw {@link
  * io.replistore.api.error.LimitExceededException}, because showing only a part of its range would
- * be misleading. So does a view that would take more than half of the heap, unless {@code bytesMax}
- * was set.
+ * be misleading. So do those of a view that would take more than half of the heap, unless {@code
+ * bytesMax} was set. The view recovers by itself when the range has shrunk.
  *
  * <pre>{@code
  * store.watch().view(range, o -> o.entriesMax(10_000));

@@ -100,8 +100,8 @@ public interface Watches {
 
   /**
    * Creates an in-memory copy of {@code range} that follows all changes. Does not block: the view
-   * loads its content in the background, and {@link LiveView#ready} completes when it is loaded.
-   * The caller must close the view.
+   * loads its content in the background, and a read waits for that load. The caller must close the
+   * view.
    *
    * @throws InvalidRangeException if {@code range} is empty
    * @throws StoreClosedException if the store is closed

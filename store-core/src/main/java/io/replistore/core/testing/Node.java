@@ -55,7 +55,7 @@ final class Node {
 
   // These change only under the lock of the log.
   private final List<LogEntry> missed = new ArrayList<>();
-  private boolean needsSnapshot;
+  private volatile boolean needsSnapshot;
   private volatile Optional<String> disconnection = Optional.empty();
   private volatile boolean isUp = true;
   private volatile @Nullable StoreEngine engine;
@@ -179,6 +179,11 @@ final class Node {
   void needSnapshot() {
     needsSnapshot = true;
     missed.clear();
+  }
+
+  /** False for a new instance that has opened in an outage. */
+  boolean hasData() {
+    return !needsSnapshot || state.machine().appliedIndex() > 0;
   }
 
   void catchUp() {

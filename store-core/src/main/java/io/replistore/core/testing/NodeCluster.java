@@ -19,6 +19,7 @@ import io.replistore.api.cluster.Subscription;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.api.internal.LocalData;
 import io.replistore.core.internal.common.health.HealthSnapshot;
 import io.replistore.core.internal.common.health.MemberState;
 import io.replistore.core.internal.common.threads.ListenerNotifier;
@@ -101,6 +102,11 @@ final class NodeCluster implements ClusterState {
   @Override
   public Optional<MemberId> leader() {
     return node.isUp() && log.isReachedBy(node) ? Optional.of(SharedLog.LEADER) : Optional.empty();
+  }
+
+  @Override
+  public LocalData localData() {
+    return node.hasData() ? LocalData.PRESENT : LocalData.MISSING;
   }
 
   @Override

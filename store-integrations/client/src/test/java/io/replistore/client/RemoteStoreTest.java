@@ -14,6 +14,7 @@ import io.replistore.api.StoreLimits;
 import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.Role;
+import io.replistore.api.config.ConfigView;
 import io.replistore.api.coordination.HeldLock;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.NoLeaderException;
@@ -21,6 +22,7 @@ import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.ResponseTooLargeException;
 import io.replistore.api.error.StoreClosedException;
+import io.replistore.api.error.UnavailableException;
 import io.replistore.api.internal.MemberExtensions;
 import io.replistore.api.internal.WriteCondition;
 import io.replistore.api.view.LiveView;
@@ -66,6 +68,31 @@ class RemoteStoreTest {
 
   private ReplicatedStore client(Server.Kind kind) {
     return closing(closing(kind.start()).client());
+  }
+
+  @Test
+  void openedInAnOutage_readsThrowUntilTheyHaveLoaded_S9_11() {
+    Server server = closing(Server.Kind.GATEWAY.start());
+    closing(server.client()).kv().put("/flags/dry-run", "true");
+    FaultyProxy proxy = closing(new FaultyProxy(LoopbackPorts.free()));
+    ReplicatedStore client =
+        closing(
+            RemoteStore.open(
+                RemoteStoreConfig.builder()
+                    .endpoints(proxy.url())
+                    .requestTimeout(Duration.ofMillis(500))
+                    .build()));
+    LiveView view = client.watch().view(KeyRange.prefix("/flags/"));
+    ConfigView<Boolean> dryRun =
+        client.coordination().config("/flags/", values -> values.flag("dry-run", false));
+
+    assertThatThrownBy(view::snapshot).isInstanceOf(UnavailableException.class);
+    assertThatThrownBy(dryRun::value).isInstanceOf(UnavailableException.class);
+
+    proxy.redirect(server.port());
+    assertThat(dryRun.ready()).succeedsWithin(Duration.ofMinutes(1));
+    assertThat(dryRun.value()).isTrue();
+    assertThat(view.ready().join()).hasSize(1);
   }
 
   @Test

@@ -45,7 +45,7 @@ class TypedKeysGuideTest {
     assertThat(next.entries()).extracting(Entry::key).containsExactly("8");
 
     KeySpaceView<String, Order> view = orders.view();
-    NavigableMap<String, Order> all = view.ready().join().map();
+    NavigableMap<String, Order> all = view.snapshot().map();
 
     assertThat(all).containsOnlyKeys("2", "3", "7", "8");
   }

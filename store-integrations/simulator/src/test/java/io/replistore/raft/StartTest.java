@@ -1,9 +1,13 @@
 package io.replistore.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
+import io.replistore.api.error.UnavailableException;
+import io.replistore.api.view.LiveView;
 import io.replistore.core.NeedsProcesses;
 import io.replistore.simulator.Internals;
 import io.replistore.simulator.Simulated;
@@ -15,6 +19,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -77,6 +82,62 @@ class StartTest {
     assertThat(restart(follower)).isBetween(Duration.ofSeconds(4), Duration.ofSeconds(5));
 
     assertThat(openedAt.get(follower.name())).isLessThan(written);
+  }
+
+  @Test
+  void alone_viewLoadsLocalData_butIsNotReady_S9_11() {
+    follower.call(() -> follower.store().kv().put("/flags/dry-run", "true"));
+    cluster.members().forEach(SimulatedMember::stop);
+    restart(follower);
+
+    LiveView view = follower.call(() -> follower.store().watch().view(KeyRange.prefix("/flags/")));
+
+    assertThat(follower.call(() -> view.get("/flags/dry-run"))).isPresent();
+    assertThat(follower.call(() -> view.ready().isDone())).isFalse();
+    assertThat(follower.call(() -> isDryRun(follower))).isTrue();
+  }
+
+  @Test
+  void withoutDataOrQuorum_viewThrowsAndConfigurationWaits_S9_12() {
+    follower.call(() -> follower.store().kv().put("/flags/dry-run", "true"));
+    cluster.members().forEach(SimulatedMember::stop);
+    follower.disk().lose();
+    restart(leader);
+    restart(follower);
+    CompletableFuture<Boolean> dryRun = new CompletableFuture<>();
+    follower.call(() -> Thread.ofPlatform().start(() -> dryRun.complete(isDryRun(follower))));
+    LiveView view = follower.call(() -> follower.store().watch().view(KeyRange.prefix("/flags/")));
+
+    Duration began = simulation.elapsed();
+    for (int i = 0; i < 4; i++) {
+      assertThat(follower.call(() -> catchThrowable(view::snapshot)))
+          .isInstanceOf(UnavailableException.class);
+    }
+    assertThat(simulation.elapsed().minus(began))
+        .isBetween(Duration.ofSeconds(4), Duration.ofSeconds(7));
+    simulation.sleep(Duration.ofSeconds(20));
+    assertThat(dryRun).isNotDone();
+
+    restart(other);
+    simulation.sleep(Duration.ofSeconds(20));
+    assertThat(dryRun).isCompletedWithValue(true);
+  }
+
+  @Test
+  void firstInitialMember_knowsOfNoCluster_usesTheDefaults_S9_12() {
+    cluster.members().forEach(SimulatedMember::stop);
+    follower.disk().lose();
+    restart(follower);
+
+    assertThat(follower.call(() -> isDryRun(follower))).isFalse();
+  }
+
+  private static boolean isDryRun(SimulatedMember member) {
+    return member
+        .store()
+        .coordination()
+        .config("/flags/", values -> values.flag("dry-run", false))
+        .value();
   }
 
   @Test

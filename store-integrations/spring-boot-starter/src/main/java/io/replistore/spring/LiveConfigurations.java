@@ -50,7 +50,9 @@ import org.springframework.util.ReflectionUtils;
  *   <li>The values have placeholders, and the store is a property source.
  * </ul>
  *
- * <p>A client without a usable endpoint fails to start, unless {@code fail-fast} is false.
+ * <p>A client without a usable endpoint fails to start. If {@code fail-fast} is false, it starts,
+ * and calls of the bean throw until the values have loaded. A member that knows of a cluster but
+ * has no data yet keeps waiting.
  */
 public final class LiveConfigurations implements ApplicationContextAware {
   private final LiveViews views;

@@ -12,6 +12,7 @@ import io.replistore.core.internal.frontend.scope.ScopedStore;
 import io.replistore.core.internal.recipes.config.OpenConfigViews;
 import io.replistore.core.internal.recipes.coordination.Recipes;
 import io.replistore.core.internal.recipes.runtime.AsyncCalls;
+import io.replistore.core.internal.recipes.runtime.FirstLoad;
 import io.replistore.core.internal.recipes.runtime.RecipeContext;
 import io.replistore.core.internal.recipes.runtime.RecipeEvents;
 import io.replistore.core.internal.recipes.runtime.RecipeStore;
@@ -107,7 +108,12 @@ public final class Frontend {
         dependencies.ticker(),
         settings.memory(),
         backend::epoch,
-        dependencies.health().blocked());
+        dependencies.health().blocked(),
+        new FirstLoad(
+            owner::cluster,
+            settings.requestTimeout(),
+            dependencies.threads().dispatcher().isInline(),
+            backend.isRemote()));
   }
 
   private RecipeContext recipeContext(

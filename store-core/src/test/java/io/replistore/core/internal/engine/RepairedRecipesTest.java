@@ -19,6 +19,7 @@ import io.replistore.api.coordination.Session;
 import io.replistore.api.coordination.SharedCounter;
 import io.replistore.api.coordination.SharedQueue;
 import io.replistore.api.error.StoreClosedException;
+import io.replistore.api.error.UnavailableException;
 import io.replistore.api.registry.Registration;
 import io.replistore.api.registry.ServiceInstance;
 import io.replistore.api.registry.ServiceView;
@@ -300,6 +301,8 @@ class RepairedRecipesTest {
     List<Optional<Leader>> leaders = new ArrayList<>();
     recipes.election("e").observe(leaders::add);
     assertThat(config.ready()).isNotDone();
+    assertThatThrownBy(config::value).isInstanceOf(UnavailableException.class);
+    assertThatThrownBy(view::snapshot).isInstanceOf(UnavailableException.class);
     assertThat(signals).isEmpty();
 
     member.endRepair();

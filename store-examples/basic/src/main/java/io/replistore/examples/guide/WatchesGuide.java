@@ -55,8 +55,6 @@ public final class WatchesGuide {
 
   static void view(ReplicatedStore store) {
     try (LiveView config = store.watch().view(KeyRange.prefix("/config/"))) {
-      config.ready().join(); // the initial load
-
       Revision written = store.kv().put("/config/rate", "200").revision();
       config.await(written).join(); // only needed to read your own write
       System.out.println(config.get("/config/rate").orElseThrow().valueUtf8()); // 200

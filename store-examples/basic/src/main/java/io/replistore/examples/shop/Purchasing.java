@@ -10,7 +10,6 @@ record Purchasing(ReplicatedStore store, Stock stock, String instance) implement
   @Override
   public void lead(Leadership leadership) throws Exception {
     System.out.println(instance + " leads");
-    stock.view().ready().get();
     while (true) {
       String list = String.join(",", stock.soldOut());
       if (!list.equals(store.kv().get("/reorder").utf8())) {

@@ -12,6 +12,7 @@ import io.replistore.api.config.ConfigView;
 import io.replistore.api.error.ConfigRejectedException;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.NoLeaderException;
+import io.replistore.api.error.UnavailableException;
 import io.replistore.core.testing.TestStore;
 import java.time.Duration;
 import org.junit.jupiter.api.AutoClose;
@@ -70,7 +71,7 @@ class LimitsTest {
   }
 
   @Test
-  void keepsItsRateInAnOutage_whileANewInstanceHasTheDefault() {
+  void keepsItsRateInAnOutage_whileANewInstanceThrows() {
     AdminGuide.lowerRate(store);
     test.loseQuorum();
     ConfigView<Limits> added = Limits.open(test.instance("b").store());
@@ -78,7 +79,7 @@ class LimitsTest {
     assertThrows(NoLeaderException.class, () -> limits.change(e -> e.put("rate", "200")));
     assertThrows(NoLeaderException.class, () -> AdminGuide.lowerRate(store));
     assertEquals(50, limits.value().rate());
-    assertEquals(100, added.value().rate());
+    assertThrows(UnavailableException.class, added::value);
     assertFalse(added.ready().isDone());
 
     test.regainQuorum();

@@ -4,6 +4,7 @@ import io.replistore.api.AsyncStore;
 import io.replistore.api.Bytes;
 import io.replistore.api.Header;
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.internal.OwnView;
 import io.replistore.api.kv.GetResult;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnRequest;
@@ -56,7 +57,7 @@ public final class UserStore implements AutoCloseable {
     this.limits = limits;
     this.watches = store.watch();
     this.store = store.async(executor);
-    this.view = watches.view(Users.RANGE);
+    this.view = watches.view(Users.RANGE, OwnView.OPTIONS);
     this.newest = new Users(view.snapshot(), new AccessCache(limits.cacheEntriesMax()));
   }
 
@@ -66,7 +67,7 @@ public final class UserStore implements AutoCloseable {
 
   /** Reopens the view of the users after it has ended. Throws if the store has stopped too. */
   LiveView reopen() {
-    LiveView next = watches.view(Users.RANGE);
+    LiveView next = watches.view(Users.RANGE, OwnView.OPTIONS);
     view = next;
     if (isClosed) {
       next.close();

@@ -1,10 +1,14 @@
 package io.replistore.simulator.campaign;
 
+import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.codec.Codec;
+import io.replistore.api.config.ConfigView;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.ClusterExtensions;
+import io.replistore.api.internal.LocalData;
 import io.replistore.api.topic.Topic;
 import io.replistore.api.topic.TopicBatch;
 import io.replistore.api.topic.TopicGap;
@@ -23,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -32,6 +37,8 @@ import java.util.function.Supplier;
  *   <li>Beside a leader, and without a fault, the member has every write that was acknowledged
  *       before it began to open. Its views start with those writes, and its watches and
  *       subscriptions do not report them.
+ *   <li>No view or configuration reports a key as absent that the member has, or that was stored
+ *       before it opened without data.
  *   <li>A watch misses no write that began after its registration, unless it ends.
  *   <li>After a crash, the member has what it had both applied and stored in its log. {@code
  *       StartTest} covers power failures.
@@ -137,6 +144,11 @@ final class StartCheck {
       }
       if (!ledger.isStopped()) {
         observe(member, store, known);
+        boolean isEmpty = StoreInternals.state(store).machine().appliedIndex() == 0;
+        ledger
+            .first()
+            .filter(write -> isEmpty || !revision.isBefore(write.getValue()))
+            .ifPresent(write -> readAtOnce(member, store.readOnly(), "" + write.getKey()));
       }
     } catch (StoreException e) {
       // The member has stopped, or waits for a repair.
@@ -240,6 +252,43 @@ final class StartCheck {
           }
         };
     new Thread(end, "first watch").start();
+  }
+
+  /** A read may wait or throw, but must not deny the ledger's key {@code name}. */
+  private void readAtOnce(SimulatedMember member, ReplicatedStore store, String name) {
+    String key = WriteLedger.PREFIX + name;
+    requirePresent(
+        "a view on " + member + " reports " + key + " as absent",
+        () -> {
+          try (LiveView view = store.watch().view(KeyRange.single(Bytes.utf8(key)))) {
+            return view.get(key).isPresent();
+          }
+        });
+    if (ClusterExtensions.of(store.cluster()).localData() != LocalData.NO_CLUSTER) {
+      requirePresent(
+          "a configuration on " + member + " has the default instead of " + key,
+          () -> {
+            try (ConfigView<Boolean> config =
+                store
+                    .coordination()
+                    .config(WriteLedger.PREFIX, values -> values.find(name).isPresent())) {
+              return config.value();
+            }
+          });
+    }
+  }
+
+  private void requirePresent(String violation, BooleanSupplier read) {
+    int history = ledger.history();
+    Runnable check =
+        () -> {
+          try {
+            require(read.getAsBoolean() || history != ledger.history(), violation);
+          } catch (StoreException e) {
+            // The content is unknown, or the member has stopped.
+          }
+        };
+    new Thread(check, "first read").start();
   }
 
   private void requireNew(SimulatedMember member, Revision reported, Revision known) {

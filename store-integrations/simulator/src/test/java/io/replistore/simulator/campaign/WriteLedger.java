@@ -13,6 +13,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -87,6 +88,11 @@ final class WriteLedger {
   /** The newest revision of an acknowledged write. */
   Revision newest() {
     return newest;
+  }
+
+  /** The number and revision of the first acknowledged write. Its key is never deleted. */
+  Optional<Map.Entry<Integer, Revision>> first() {
+    return Optional.ofNullable(acknowledged.firstEntry());
   }
 
   /** Changes with {@link #beginNewHistory}. */

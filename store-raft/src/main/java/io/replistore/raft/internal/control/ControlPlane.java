@@ -316,7 +316,8 @@ public final class ControlPlane implements ControlLoop.Round {
         barrier,
         membership.autopilot(),
         membership::rollbackWindow,
-        membership.finalizer());
+        membership.finalizer(),
+        start::localData);
   }
 
   public Duration stalledFor() {

@@ -20,6 +20,7 @@ import io.replistore.api.cluster.RollbackWindow;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.internal.ClusterExtensions;
+import io.replistore.api.internal.LocalData;
 import io.replistore.api.maintenance.Maintenance;
 import io.replistore.api.maintenance.StoreHash;
 import java.io.OutputStream;
@@ -115,6 +116,11 @@ public record Restriction(String scope, boolean isReadOnly) {
     @Override
     public Map<String, String> attributes(MemberId member) {
       return ClusterExtensions.of(cluster).attributes(member);
+    }
+
+    @Override
+    public LocalData localData() {
+      return ClusterExtensions.of(cluster).localData();
     }
 
     @Override

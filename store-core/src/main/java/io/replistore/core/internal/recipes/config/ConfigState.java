@@ -33,6 +33,12 @@ record ConfigState<T>(
         Optional.empty());
   }
 
+  /** This state without a verdict, for content that only stands for the unknown one. */
+  ConfigState<T> unknown() {
+    return new ConfigState<>(
+        number, stored, Optional.empty(), Optional.empty(), Optional.empty(), tracked);
+  }
+
   Revision revision() {
     return stored.revision();
   }

@@ -2,7 +2,6 @@ package io.replistore.core.internal.recipes.config;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
-import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.admin.ConfigSetting;
@@ -20,6 +19,7 @@ import io.replistore.api.error.LimitExceededException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.internal.InvalidChange;
+import io.replistore.api.internal.LocalData;
 import io.replistore.api.internal.Log;
 import io.replistore.api.kv.RangeResult;
 import io.replistore.api.view.LiveView;
@@ -28,6 +28,7 @@ import io.replistore.api.view.ViewSnapshot;
 import io.replistore.api.view.ViewUpdate;
 import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.threads.Tasks;
+import io.replistore.core.internal.recipes.runtime.FirstLoad;
 import io.replistore.core.internal.recipes.runtime.RecipeContext;
 import io.replistore.core.internal.recipes.runtime.RecipeStore;
 import io.replistore.core.internal.recipes.runtime.RequestFailures;
@@ -51,6 +52,9 @@ public final class StoreConfig<T> implements ConfigView<T> {
   private static final long ENTRIES_MAX = 10_000;
   private static final long BYTES_MAX = 16L << 20;
 
+  /** The revision of a store that has never been written to. */
+  private static final Revision EMPTY_STORE = Revision.of(1);
+
   private final Bytes prefix;
   private final ConfigReader<T> reader;
   private final ConfigUpdater<T> updater;
@@ -58,7 +62,11 @@ public final class StoreConfig<T> implements ConfigView<T> {
   private final LastValid<T> lastValid;
   private final OpenConfigViews monitored;
   private final ConfigListeners<T> listeners;
+  private final ReplicatedStore store;
   private final LiveView view;
+  private final CompletableFuture<?> listed;
+  private final FirstLoad firstLoad;
+  private final ConfigLoad load;
   private final ConfigHistories histories;
   private final Optional<HistoryRecorder> recorder;
   private final UnreadKeys unread;
@@ -74,8 +82,8 @@ public final class StoreConfig<T> implements ConfigView<T> {
   /** Whether {@link #known} comes from the live view, and not from the local data at startup. */
   private volatile boolean isLive;
 
-  /** Why the live view gave up on content that is too large. */
-  private volatile @Nullable ConfigRejection tooLarge;
+  /** What the local data in {@link #known} proves. Written with the lock held. */
+  private volatile LocalData source = LocalData.MISSING;
 
   /** Null if the application uses each version as soon as the view accepts it. */
   private volatile @Nullable Use<T> use;
@@ -104,11 +112,24 @@ public final class StoreConfig<T> implements ConfigView<T> {
     this.lastValid = new LastValid<>(store.kv(), store.cluster(), new HistoryKeys(prefix), reader);
     this.monitored = OpenConfigViews.of(sessions);
     KeyRange range = KeyRange.prefix(prefix);
-    StoredValues local = readLocal(store, range);
-    logRejection(known);
+    this.store = store;
+    this.firstLoad =
+        new FirstLoad(
+            scope::cluster,
+            context.requestTimeout(),
+            context.async().isInline(),
+            context.async().isRemote());
+    this.load = new ConfigLoad(prefix, firstLoad);
+    readLocal();
+    if (source == LocalData.MISSING) {
+      // The reader still names its settings, and initializes itself on the caller's thread.
+      known = evaluate(StoredValues.of(prefix, Revision.ZERO, List.of()), known, false).unknown();
+    }
     this.listeners = new ConfigListeners<>(context.listeners());
     listeners.begin(known);
+    StoredValues local = known.stored();
     this.view = store.watch().view(range, o -> o.entriesMax(ENTRIES_MAX).bytesMax(BYTES_MAX));
+    this.listed = view.ready();
     this.histories = ConfigHistories.of(sessions);
     this.recorder = histories.open(sessions, prefix, options, local);
     this.updater = new ConfigUpdater<>(store, prefix, reader, view, context.limits(), recorder);
@@ -129,22 +150,64 @@ public final class StoreConfig<T> implements ConfigView<T> {
     }
   }
 
-  /** Evaluates this member's data. During a repair it has none, like a new member. */
-  private StoredValues readLocal(ReplicatedStore store, KeyRange range) {
-    List<KeyValue> entries = List.of();
-    Revision revision = Revision.ZERO;
-    try {
-      RangeResult local = store.kv().range(range, o -> o.serializable());
-      entries = local.keyValues();
-      revision = local.revision();
-    } catch (UnavailableException e) {
-      if (!RequestFailures.hasNoResponse(e)) {
-        throw e;
-      }
+  /** Evaluates the data of this member or of a client's server, if that proves anything. */
+  @SuppressWarnings("ReferenceEquality")
+  private void readLocal() {
+    LocalData data = firstLoad.isRemote() ? LocalData.PRESENT : firstLoad.localData();
+    if (data == LocalData.MISSING) {
+      return;
     }
-    StoredValues stored = StoredValues.of(prefix, revision, entries);
-    known = evaluate(stored, known, false);
-    return stored;
+    ConfigState<T> before = known;
+    RangeResult local;
+    try {
+      local = store.kv().range(KeyRange.prefix(prefix), o -> o.serializable());
+      if (firstLoad.isRemote() && !local.revision().isAfter(EMPTY_STORE)) {
+        local = store.kv().range(KeyRange.prefix(prefix)); // The server may be joining.
+      }
+    } catch (UnavailableException e) {
+      if (RequestFailures.hasNoResponse(e)) {
+        return; // An outage or a repair.
+      }
+      throw e;
+    }
+    StoredValues stored = StoredValues.of(prefix, local.revision(), local.keyValues());
+    ConfigState<T> next = evaluate(stored, before, false).reusing(before);
+    synchronized (lock) {
+      if (known != before || isLive) {
+        return;
+      }
+      known = next;
+      source = data;
+    }
+    logRejection(next);
+  }
+
+  /**
+   * Waits until the content is known, as a read does.
+   *
+   * @return whether a leader has confirmed it
+   */
+  public boolean awaitLoad() {
+    load.await(listed, this::isKnown);
+    return isLive;
+  }
+
+  /** Does not rely on the view's listener, because the caller may occupy its thread. */
+  private boolean isKnown() {
+    process();
+    if (isLive || source == LocalData.PRESENT) {
+      return true;
+    }
+    LocalData data = firstLoad.localData();
+    if (data != source) {
+      readLocal();
+      listeners.report(known);
+    }
+    boolean isKnown = isLive || (data == source && data != LocalData.MISSING);
+    if (!isKnown && listed.isDone()) {
+      var _ = view.snapshot(); // throws why the listing has failed
+    }
+    return isKnown;
   }
 
   private ConfigState<T> evaluate(StoredValues stored, ConfigState<T> before, boolean wasLive) {
@@ -195,9 +258,13 @@ public final class StoreConfig<T> implements ConfigView<T> {
     while (true) {
       boolean wasLive = isLive; // read before the state, which is written first
       ConfigState<T> before = known;
-      StoredValues stored = StoredValues.of(prefix, view.snapshot());
+      Optional<ViewSnapshot> snapshot = listedSnapshot();
+      if (snapshot.isEmpty()) {
+        return;
+      }
+      StoredValues stored = StoredValues.of(prefix, snapshot.get());
       boolean isNewer = !isSame(stored, before.stored());
-      if ((!isNewer && isLive) || stored.revision().equals(Revision.ZERO)) {
+      if (!isNewer && isLive) {
         return;
       }
       ConfigState<T> next = isNewer ? evaluate(stored, before, wasLive).reusing(before) : before;
@@ -211,6 +278,23 @@ public final class StoreConfig<T> implements ConfigView<T> {
         return;
       }
     }
+  }
+
+  /** Never waits. */
+  private Optional<ViewSnapshot> listedSnapshot() {
+    try {
+      return view.state() == LiveView.State.STARTING
+          ? Optional.empty()
+          : Optional.of(view.snapshot());
+    } catch (StoreException _) {
+      return Optional.empty(); // The view is too large, or has ended before it loaded.
+    }
+  }
+
+  private Optional<ConfigRejection> tooLarge() {
+    return view.failure()
+        .filter(LimitExceededException.class::isInstance)
+        .map(failure -> new ConfigRejection(known.revision(), failure));
   }
 
   /** Replaces the state; false if another thread has done so since {@code before} was read. */
@@ -233,7 +317,7 @@ public final class StoreConfig<T> implements ConfigView<T> {
    */
   @SuppressWarnings("ReferenceEquality")
   public void reread() {
-    while (true) {
+    while (isLive || source != LocalData.MISSING) {
       boolean wasLive = isLive;
       ConfigState<T> before = known;
       ConfigState<T> next = evaluate(before.stored(), before, wasLive).reusing(before);
@@ -314,9 +398,6 @@ public final class StoreConfig<T> implements ConfigView<T> {
 
     @Override
     public void onClosed(@Nullable StoreException failure) {
-      if (failure instanceof LimitExceededException) {
-        tooLarge = new ConfigRejection(known.revision(), failure);
-      }
       stopBackgroundWork();
       listeners.close(failure);
     }
@@ -345,9 +426,7 @@ public final class StoreConfig<T> implements ConfigView<T> {
   /** Why the view rejects the stored values, without these values. */
   Optional<String> reason() {
     Optional<String> ofReader =
-        Optional.ofNullable(tooLarge)
-            .map(rejection -> RejectionText.of(rejection.cause()))
-            .or(known::reason);
+        tooLarge().map(rejection -> RejectionText.of(rejection.cause())).or(known::reason);
     return Stream.of(ofReader, rejectionOfUse().map(why -> RejectionText.of(why.cause())))
         .flatMap(Optional::stream)
         .reduce((first, second) -> first + "; " + second);
@@ -392,7 +471,7 @@ public final class StoreConfig<T> implements ConfigView<T> {
 
   /** The reader's rejection, unmasked for operators, and then that of the application. */
   List<ConfigRejection> rejections() {
-    return Stream.of(Optional.ofNullable(tooLarge).or(known::rejected), rejectionOfUse())
+    return Stream.of(tooLarge().or(known::rejected), rejectionOfUse())
         .flatMap(Optional::stream)
         .distinct()
         .toList();
@@ -420,7 +499,7 @@ public final class StoreConfig<T> implements ConfigView<T> {
   }
 
   public ReplicatedStore store() {
-    return updater.store();
+    return store;
   }
 
   boolean isLive() {
@@ -442,8 +521,16 @@ public final class StoreConfig<T> implements ConfigView<T> {
 
   @Override
   public ConfigVersion<T> current() {
+    if (isLive || awaitLoad() || (listed.isDone() && tooLarge().isPresent())) {
+      var _ = view.snapshot(); // throws while the content is too large
+    }
     ConfigState<T> now = known;
     return now.current().orElseThrow(() -> unavailable(now));
+  }
+
+  /** The last valid configuration, if one is known. Does not wait or throw. */
+  public Optional<ConfigVersion<T>> lastValid() {
+    return known.current();
   }
 
   private UnavailableException unavailable(ConfigState<?> state) {
@@ -458,7 +545,7 @@ public final class StoreConfig<T> implements ConfigView<T> {
 
   @Override
   public Optional<ConfigRejection> rejected() {
-    return Optional.ofNullable(tooLarge).or(known::masked).or(this::rejectionOfUse);
+    return tooLarge().or(known::masked).or(this::rejectionOfUse);
   }
 
   @Override

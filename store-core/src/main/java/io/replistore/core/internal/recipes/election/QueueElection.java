@@ -13,6 +13,7 @@ import io.replistore.api.coordination.LeaderHandler;
 import io.replistore.api.coordination.LeaderListener;
 import io.replistore.api.coordination.LeaderWorker;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.OwnView;
 import io.replistore.api.kv.Sort;
 import io.replistore.api.view.LiveView;
 import io.replistore.api.view.ViewChange;
@@ -81,7 +82,7 @@ public record QueueElection(String name, SessionSource sessions, RecipeKeys keys
   @Override
   public Subscription observe(LeaderListener listener) {
     Objects.requireNonNull(listener, "listener");
-    LiveView candidates = sessions.store().watch().view(keys.all());
+    LiveView candidates = sessions.store().watch().view(keys.all(), OwnView.OPTIONS);
     candidates.addListener(new LeaderObserver(listener));
     return candidates::close;
   }

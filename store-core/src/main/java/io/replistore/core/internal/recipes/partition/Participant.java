@@ -11,6 +11,7 @@ import io.replistore.api.error.LeaseNotFoundException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.api.internal.OwnView;
 import io.replistore.api.view.LiveView;
 import io.replistore.api.view.ViewListener;
 import io.replistore.api.view.ViewSnapshot;
@@ -85,7 +86,7 @@ final class Participant implements Participation, RecipeLoop.Recipe, SessionLeas
             options.handOverTimeout(),
             loop::signal);
     group = new GroupState(keys);
-    view = sessions.store().watch().view(keys.all());
+    view = sessions.store().watch().view(keys.all(), OwnView.OPTIONS);
     status.replaceRejected(
         List.of(sessions.store(), keys.all(), value, listener.getClass(), options),
         this::beginLeaving);
@@ -156,7 +157,7 @@ final class Participant implements Participation, RecipeLoop.Recipe, SessionLeas
 
   private void reopenView() {
     try {
-      view = sessions.store().watch().view(context.keys().all());
+      view = sessions.store().watch().view(context.keys().all(), OwnView.OPTIONS);
       group = new GroupState(context.keys());
       start();
     } catch (StoreException e) {

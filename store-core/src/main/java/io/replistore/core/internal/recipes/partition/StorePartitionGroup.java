@@ -12,6 +12,7 @@ import io.replistore.api.coordination.PartitionOwnersListener;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.PartitionCountMismatchException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.OwnView;
 import io.replistore.api.view.LiveView;
 import io.replistore.api.view.ViewListener;
 import io.replistore.api.view.ViewSnapshot;
@@ -99,7 +100,7 @@ public final class StorePartitionGroup implements PartitionGroup {
   @Override
   public Subscription observe(PartitionOwnersListener listener) {
     Objects.requireNonNull(listener, "listener");
-    LiveView view = sessions.store().watch().view(keys.owners());
+    LiveView view = sessions.store().watch().view(keys.owners(), OwnView.OPTIONS);
     view.addListener(
         new ViewListener() {
           @Override

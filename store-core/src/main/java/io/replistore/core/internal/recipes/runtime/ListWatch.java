@@ -10,6 +10,7 @@ import io.replistore.api.watch.Watches;
 import io.replistore.core.internal.common.time.Backoff;
 import io.replistore.core.internal.common.util.Futures;
 import io.replistore.core.time.Ticker;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -30,6 +31,11 @@ public final class ListWatch {
 
     /** The listing failed or the watch was rejected. Returns true to retry, false to close. */
     boolean onFailure(StoreException failure);
+
+    /** The pause before the retry of a failed attempt. */
+    default Duration pause(Duration backoff) {
+      return backoff;
+    }
 
     /** A watcher has started. It may already have delivered signals. */
     default void onWatching() {}
@@ -92,6 +98,16 @@ public final class ListWatch {
     }
   }
 
+  /** Drops the watcher, and lists again after a backoff. Called while handling its signal. */
+  public void relist() {
+    Watcher dropped = current.get();
+    current = new AtomicReference<>();
+    if (dropped != null) {
+      dropped.close();
+    }
+    ticker.schedule(backoff.next(), this::start);
+  }
+
   /** Starts without a listing. If the watch is rejected, this throws and does not retry. */
   public void watch(WatchOptions options) {
     if (closed) {
@@ -100,10 +116,15 @@ public final class ListWatch {
     }
     AtomicReference<@Nullable Watcher> holder = current;
     Watcher started =
-        watches.get().watch(range, o -> options, new ForwardingListener(handler, this::onSignal));
+        watches
+            .get()
+            .watch(
+                range,
+                o -> options,
+                new ForwardingListener(handler, signal -> onSignal(holder, signal)));
     holder.set(started);
-    if (closed) {
-      started.close(); // close() may not have seen it
+    if (closed || !holder.equals(current)) {
+      started.close(); // close() or relist() may not have seen it
       return;
     }
     backoff.reset();
@@ -113,7 +134,10 @@ public final class ListWatch {
     handler.onWatching();
   }
 
-  private void onSignal(WatchSignal signal) {
+  private void onSignal(AtomicReference<@Nullable Watcher> holder, WatchSignal signal) {
+    if (!holder.equals(current)) {
+      return;
+    }
     if (isRestarted && !(signal instanceof WatchSignal.Closed)) {
       isRestarted = false;
     }
@@ -125,7 +149,7 @@ public final class ListWatch {
 
   private @Nullable Void retry(Throwable failure) {
     if (handler.onFailure(RequestFailures.asStoreException(failure))) {
-      ticker.schedule(backoff.next(), this::start);
+      ticker.schedule(handler.pause(backoff.next()), this::start);
     } else {
       close();
     }

@@ -3,6 +3,7 @@ package io.replistore.core.internal.recipes.view;
 import io.replistore.api.KeyRange;
 import io.replistore.api.error.InvalidRangeException;
 import io.replistore.api.error.StoreClosedException;
+import io.replistore.api.internal.OwnView;
 import io.replistore.api.kv.RangeResult;
 import io.replistore.api.view.LiveView;
 import io.replistore.api.view.ViewOptions;
@@ -33,7 +34,8 @@ public final class OpenViews implements AutoCloseable {
   public LiveView open(KeyRange range, UnaryOperator<ViewOptions> options) {
     requireKeys(range);
     ViewOptions chosen = Objects.requireNonNull(options.apply(ViewOptions.DEFAULT), "options");
-    RangeView view = new RangeView(context, range, chosen, views::remove);
+    RangeView view =
+        new RangeView(context, range, chosen, options instanceof OwnView, views::remove);
     views.add(view);
     if (closed) {
       view.close();

@@ -5,6 +5,7 @@ import io.replistore.api.KeyRange;
 import io.replistore.api.Revision;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.api.error.CompactedException;
+import io.replistore.api.error.LimitExceededException;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
@@ -15,8 +16,10 @@ import io.replistore.api.view.ViewListener;
 import io.replistore.api.view.ViewOptions;
 import io.replistore.api.view.ViewSnapshot;
 import io.replistore.core.internal.common.log.Slf4jLog;
+import io.replistore.core.internal.common.time.Deadline;
 import io.replistore.core.internal.common.util.Futures;
 import io.replistore.core.internal.recipes.runtime.BlockedRecipes;
+import io.replistore.core.internal.recipes.runtime.FirstLoad;
 import io.replistore.core.internal.recipes.runtime.ListWatch;
 import io.replistore.core.internal.recipes.runtime.RequestFailures;
 import java.util.List;
@@ -40,11 +43,17 @@ public final class RangeView implements LiveView {
 
   private final ViewContext context;
   private final KeyRange range;
+  private final boolean isOwn;
   private final Consumer<RangeView> onEnd;
   private final ListWatch listWatch;
   private final List<ViewNotifier> listeners = new CopyOnWriteArrayList<>();
   private final BlockedRecipes.Status status;
   private final Object lock = new Object();
+
+  /** Reads wait until this deadline at most, and only until the load has an outcome. */
+  private final Deadline loadDeadline;
+
+  private final CompletableFuture<Void> loadOutcome = new CompletableFuture<>();
 
   /** Replaced, with the lock held, when a denied listing fails it. */
   private volatile CompletableFuture<ViewSnapshot> ready = new CompletableFuture<>();
@@ -58,15 +67,26 @@ public final class RangeView implements LiveView {
   @GuardedBy("lock")
   private final RevisionWaiters waiters;
 
-  /** A view that does nothing before {@link #start}; {@code onEnd} is called when it has ended. */
+  /**
+   * A view that does nothing before {@link #start}.
+   *
+   * @param isOwn see {@link io.replistore.api.internal.OwnView}
+   * @param onEnd called when it has ended
+   */
   public RangeView(
-      ViewContext context, KeyRange range, ViewOptions options, Consumer<RangeView> onEnd) {
+      ViewContext context,
+      KeyRange range,
+      ViewOptions options,
+      boolean isOwn,
+      Consumer<RangeView> onEnd) {
+    this.isOwn = isOwn;
+    this.loadDeadline = context.firstLoad().after(context.firstLoad().timeout());
     this.context = context;
     this.range = range;
     this.onEnd = onEnd;
     this.status = context.blocked().add("the live view of", range);
     this.listedEpoch = context.epoch().getAsLong();
-    RangeLister lister = new RangeLister(context, range, options, this::snapshot);
+    RangeLister lister = new RangeLister(context, range, options, this::held);
     ViewUpdater updater = new ViewUpdater(this, lister, options, context.memory());
     this.listWatch = new ListWatch(context::watches, range, context.ticker(), updater);
     this.waiters = new RevisionWaiters(context.callbacks());
@@ -75,6 +95,24 @@ public final class RangeView implements LiveView {
   /** Starts the view. Called once; does not block. */
   public void start() {
     listWatch.start();
+  }
+
+  boolean isOwn() {
+    return isOwn;
+  }
+
+  /** The last content, whether or not the application may read it. */
+  TreeSnapshot held() {
+    return contents.snapshot();
+  }
+
+  boolean needsFirstLoad() {
+    ViewState now = contents;
+    return !isOwn && now.listings() == 0 && !now.isReadable();
+  }
+
+  void onLocalData(TreeSnapshot local) {
+    change(now -> now.loadedLocally(local));
   }
 
   @SuppressWarnings("GuardedBy") // change runs the function with the lock held
@@ -96,12 +134,12 @@ public final class RangeView implements LiveView {
     if (!(failure instanceof CompactedException)) {
       status.onFailure(failure);
     }
-    if (failure instanceof NotPermittedException) {
+    if (failure instanceof NotPermittedException || failure instanceof LimitExceededException) {
       failWaiting(failure);
     }
   }
 
-  /** Callers do not wait for an operator to grant a permission. */
+  /** Callers do not wait for an operator to grant a permission, or to delete keys. */
   private void failWaiting(StoreException denial) {
     CompletableFuture<ViewSnapshot> denied = ready;
     Runnable notifyWaiters;
@@ -112,12 +150,17 @@ public final class RangeView implements LiveView {
       ready = denied.isDone() ? denied : new CompletableFuture<>();
       notifyWaiters = waiters.failed(denial);
     }
+    loadOutcome.complete(null);
     denied.completeExceptionally(denial);
     notifyWaiters.run();
   }
 
   void restart() {
     listWatch.restart();
+  }
+
+  void relist() {
+    listWatch.relist();
   }
 
   /** Changes the contents, unless the view has ended, and notifies listeners and waiters. */
@@ -128,18 +171,21 @@ public final class RangeView implements LiveView {
         return;
       }
       contents = change.apply(contents);
-      notifyWaiters = isDiscarded() ? () -> {} : waiters.reached(contents.snapshot());
+      notifyWaiters = isConfirmed() ? waiters.reached(contents.snapshot()) : () -> {};
+    }
+    if (contents.isReadable()) {
+      loadOutcome.complete(null);
     }
     notifyWaiters.run();
     listeners.forEach(ViewNotifier::signal);
   }
 
-  /**
-   * Whether a repair has discarded the data of the snapshot, whose revision then proves nothing.
-   */
+  /** Whether the snapshot follows from a listing, of data that no repair has discarded since. */
   @GuardedBy("lock")
-  private boolean isDiscarded() {
-    return listedEpoch != context.epoch().getAsLong();
+  private boolean isConfirmed() {
+    return contents.listings() > 0
+        && contents.isReadable()
+        && listedEpoch == context.epoch().getAsLong();
   }
 
   /** Ends the view, because of {@code failure} if that is not null. Any thread. */
@@ -153,6 +199,7 @@ public final class RangeView implements LiveView {
       contents = contents.closed(failure);
       notifyWaiters = waiters.failed(reason);
     }
+    loadOutcome.complete(null);
     listWatch.close();
     status.close();
     if (failure != null && !RequestFailures.isFinal(failure)) {
@@ -179,7 +226,22 @@ public final class RangeView implements LiveView {
 
   @Override
   public TreeSnapshot snapshot() {
-    return contents.snapshot();
+    ViewState now = contents;
+    return now.isReadable() || isOwn ? now.snapshot() : awaitLoad();
+  }
+
+  /** The load runs on threads that call no application code, so a listener may wait for it. */
+  private TreeSnapshot awaitLoad() {
+    FirstLoad.await(loadOutcome, loadDeadline);
+    ViewState now = contents;
+    if (now.isReadable()) {
+      return now.snapshot();
+    }
+    StoreException failure = now.failure();
+    if (now.isClosed() || now.isOutgrown() || failure instanceof NotPermittedException) {
+      throw failure == null ? new StoreClosedException() : failure;
+    }
+    throw context.firstLoad().notLoaded("the view", failure);
   }
 
   @Override
@@ -196,6 +258,10 @@ public final class RangeView implements LiveView {
   public CompletableFuture<ViewSnapshot> ready() {
     // Each waiter is completed in its own task, and gets its own copy of a failure.
     CompletableFuture<ViewSnapshot> first = ready;
+    ViewState now = contents;
+    if (!first.isDone() && now.isOutgrown()) {
+      return CompletableFuture.failedFuture(Objects.requireNonNull(now.failure()));
+    }
     CompletableFuture<ViewSnapshot> reported =
         first.isDone()
             ? first
@@ -209,10 +275,10 @@ public final class RangeView implements LiveView {
   public CompletableFuture<ViewSnapshot> await(Revision revision) {
     CompletableFuture<ViewSnapshot> waiter = new CompletableFuture<>();
     synchronized (lock) {
-      if (!contents.snapshot().revision().isBefore(revision) && !isDiscarded()) {
+      if (!contents.snapshot().revision().isBefore(revision) && isConfirmed()) {
         return CompletableFuture.completedFuture(contents.snapshot());
       }
-      if (contents.isClosed()) {
+      if (contents.isClosed() || contents.isOutgrown()) {
         StoreException failure = contents.failure();
         return CompletableFuture.failedFuture(
             failure == null ? new StoreClosedException() : failure);

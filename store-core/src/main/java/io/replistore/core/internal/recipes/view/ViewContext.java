@@ -5,6 +5,7 @@ import io.replistore.api.kv.KeyValueStore;
 import io.replistore.api.watch.Watches;
 import io.replistore.core.internal.common.memory.MemoryBudget;
 import io.replistore.core.internal.recipes.runtime.BlockedRecipes;
+import io.replistore.core.internal.recipes.runtime.FirstLoad;
 import io.replistore.core.time.Ticker;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
@@ -33,4 +34,5 @@ public record ViewContext(
     Ticker ticker,
     MemoryBudget memory,
     LongSupplier epoch,
-    BlockedRecipes blocked) {}
+    BlockedRecipes blocked,
+    FirstLoad firstLoad) {}

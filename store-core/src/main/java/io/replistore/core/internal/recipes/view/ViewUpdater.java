@@ -11,6 +11,7 @@ import io.replistore.api.watch.WatchSignal;
 import io.replistore.core.internal.common.memory.MemoryBudget;
 import io.replistore.core.internal.recipes.runtime.ListWatch;
 import io.replistore.core.internal.recipes.runtime.RequestFailures;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +22,8 @@ record ViewUpdater(RangeView view, RangeLister lister, ViewOptions options, Memo
 
   @Override
   public CompletableFuture<WatchOptions> list() {
-    return lister.read().thenApply(this::onListed);
+    return (view.needsFirstLoad() ? lister.readFirst(view::onLocalData) : lister.read())
+        .thenApply(this::onListed);
   }
 
   private WatchOptions onListed(TreeSnapshot listed) {
@@ -31,12 +33,21 @@ record ViewUpdater(RangeView view, RangeLister lister, ViewOptions options, Memo
 
   @Override
   public boolean onFailure(StoreException failure) {
-    if (RequestFailures.isTemporary(failure) || failure instanceof CompactedException) {
+    if (RequestFailures.isTemporary(failure)
+        || failure instanceof CompactedException
+        || (failure instanceof LimitExceededException && !view.isOwn())) {
       view.onRetrying(failure);
       return true;
     }
     view.end(failure);
     return false;
+  }
+
+  /** Reads fail or are stale during a pause, so the time spent waiting for a leader counts. */
+  @Override
+  public Duration pause(Duration backoff) {
+    Duration left = view.isOwn() ? backoff : backoff.minus(lister.sinceLastRequest());
+    return left.isNegative() ? Duration.ZERO : left;
   }
 
   @Override
@@ -46,11 +57,13 @@ record ViewUpdater(RangeView view, RangeLister lister, ViewOptions options, Memo
 
   @Override
   public void onEvents(WatchSignal.Events signal) {
-    EntryTree tree = applied(view.snapshot().tree(), signal.events());
+    EntryTree tree = applied(view.held().tree(), signal.events());
     try {
       RangeLister.check(EntryTree.size(tree), EntryTree.bytes(tree), options, memory);
     } catch (LimitExceededException e) {
-      view.end(e);
+      if (onFailure(e)) {
+        view.relist();
+      }
       return;
     }
     view.change(state -> state.moved(new TreeSnapshot(tree, signal.revision())));
@@ -69,7 +82,7 @@ record ViewUpdater(RangeView view, RangeLister lister, ViewOptions options, Memo
 
   @Override
   public void onProgress(WatchSignal.Progress signal) {
-    TreeSnapshot now = view.snapshot();
+    TreeSnapshot now = view.held();
     if (signal.revision().isAfter(now.revision())) {
       view.change(state -> state.moved(new TreeSnapshot(now.tree(), signal.revision())));
     }

@@ -25,10 +25,12 @@ import io.replistore.core.internal.recipes.TestContexts;
 import io.replistore.core.internal.recipes.coordination.RecipeStores;
 import io.replistore.core.internal.recipes.coordination.Recipes;
 import io.replistore.core.internal.recipes.runtime.BlockedRecipes;
+import io.replistore.core.internal.recipes.runtime.FirstLoad;
 import io.replistore.core.internal.recipes.session.SessionRegistry;
 import io.replistore.core.internal.recipes.view.RangeView;
 import io.replistore.core.internal.recipes.view.ViewContext;
 import io.replistore.core.time.ManualTicker;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -162,9 +164,11 @@ class ConfigListenerTest implements ConfigListener<Limits> {
                 ticker,
                 MemoryBudget.onHeap(),
                 () -> 0,
-                new BlockedRecipes()),
+                new BlockedRecipes(),
+                new FirstLoad(store::cluster, Duration.ofSeconds(5), true, false)),
             KeyRange.prefix("/config/"),
             ViewOptions.DEFAULT,
+            /* isOwn= */ true,
             ended -> {});
     view.start();
     ConfigView<Limits> config =
@@ -204,7 +208,7 @@ class ConfigListenerTest implements ConfigListener<Limits> {
   }
 
   @Test
-  void tooManyValues_endTheView() {
+  void tooManyValues_failReadsUntilTheyAreDeleted() {
     ConfigView<Limits> config = config();
     config.addListener(this);
     for (int i = 0; i <= 100; i++) {
@@ -218,10 +222,19 @@ class ConfigListenerTest implements ConfigListener<Limits> {
           .commit();
     }
 
-    assertThat(reported).containsExactly("closed LimitExceededException");
+    assertThatThrownBy(config::value).isInstanceOf(LimitExceededException.class);
     assertThat(config.rejected().orElseThrow().cause()).isInstanceOf(LimitExceededException.class);
     ConfigView<Limits> second = config();
     assertThatThrownBy(() -> second.ready().join())
         .hasCauseInstanceOf(LimitExceededException.class);
+    assertThatThrownBy(second::value).isInstanceOf(LimitExceededException.class);
+
+    store.kv().delete(KeyRange.prefix("/config/x"));
+    store.txn().then(Op.put("/config/rate", "7"), Op.put("/config/mode", "slow")).commit();
+    ticker.advance(Duration.ofSeconds(5));
+
+    assertThat(reported).containsExactly("7 slow");
+    assertThat(config.rejected()).isEmpty();
+    assertThat(second.value()).isEqualTo(config.value());
   }
 }

@@ -9,6 +9,7 @@ import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.StoreLimits;
+import io.replistore.api.cluster.Alarm;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.api.error.DeadlineExceededException;
 import io.replistore.api.error.InvalidArgumentException;
@@ -199,36 +200,42 @@ class LiveViewTest {
   }
 
   @Test
-  void range_largerThanTheView_endsItWithTheLimit() {
+  void range_largerThanTheView_failsReadsUntilItShrinks() {
     put("/a/1", "x");
     put("/a/2", "x");
     LiveView view = store.watch().view(RANGE, o -> o.entriesMax(1));
 
-    assertThat(view.state()).isEqualTo(State.CLOSED);
-    assertThat(view.failure()).containsInstanceOf(LimitExceededException.class);
+    assertThatThrownBy(view::snapshot).isInstanceOf(LimitExceededException.class);
     assertThatThrownBy(() -> view.ready().join())
         .hasCauseInstanceOf(LimitExceededException.class)
         .hasMessageContaining("entriesMax")
         .hasMessageContaining("2 is over 1");
-    assertThat(view.snapshot()).isEmpty();
+
+    store.kv().delete("/a/2");
+    ticker.advance(Duration.ofSeconds(5));
+    assertThat(view.ready().join()).hasSize(1);
   }
 
   @Test
-  void growth_beyondTheByteLimit_endsTheViewWithItsLastContent() {
+  void growth_beyondTheByteLimit_failsReadsUntilTheRangeShrinks() {
     LiveView view = store.watch().view(RANGE, o -> o.bytesMax(10));
     view.addListener(listener);
     put("/a/1", "123456");
-    put("/a/1", "1234567");
+    Revision tooLarge = put("/a/1", "1234567");
+    ticker.advance(Duration.ofMinutes(1));
 
-    assertThat(view.state()).isEqualTo(State.CLOSED);
-    assertThat(view.failure()).containsInstanceOf(LimitExceededException.class);
-    assertThat(view.get("/a/1").map(KeyValue::valueUtf8)).contains("123456");
-    assertThat(listener.calls)
-        .containsExactly("ready", "added /a/1", "closed LimitExceededException");
-    assertThatThrownBy(() -> view.await(Revision.of(1_000)).join())
-        .hasCauseInstanceOf(LimitExceededException.class);
+    assertThatThrownBy(() -> view.get("/a/1")).isInstanceOf(LimitExceededException.class);
+    assertThat(view.await(tooLarge)).isCompletedExceptionally();
+    assertThat(store.status().alarms()).containsExactly(Alarm.RECIPE_BLOCKED);
+
     put("/a/1", "1");
-    assertThat(view.get("/a/1").map(KeyValue::valueUtf8)).contains("123456");
+    ticker.advance(Duration.ofSeconds(5));
+    put("/a/1", "2");
+    assertThat(view.get("/a/1").map(KeyValue::valueUtf8)).contains("2");
+    assertThat(listener.calls)
+        .containsExactly("ready", "added /a/1", "changed /a/1", "relisted", "changed /a/1");
+    assertThat(store.status().alarms()).isEmpty();
+    assertThat(store.metrics().watchers()).isOne();
   }
 
   @Test

@@ -169,6 +169,18 @@ class LiveViewThreadsTest {
   }
 
   @Test
+  void firstRead_insideAListener_waitsForTheLoad() {
+    CompletableFuture<Boolean> found = new CompletableFuture<>();
+    store
+        .watch()
+        .view(RANGE)
+        .addListener(_ -> found.complete(store.watch().view(RANGE).get("/a/1").isPresent()));
+    store.kv().put("/a/1", "x");
+
+    assertThat(found).succeedsWithin(TIMEOUT).isEqualTo(true);
+  }
+
+  @Test
   void storeClose_waitsForAListenerThatRuns() throws InterruptedException {
     LiveView view = store.watch().view(RANGE);
     CountDownLatch entered = new CountDownLatch(1);

@@ -18,6 +18,7 @@ import io.replistore.core.InMemoryStore;
 import io.replistore.core.internal.common.memory.MemoryBudget;
 import io.replistore.core.internal.common.threads.StarvedExecutor;
 import io.replistore.core.internal.recipes.runtime.BlockedRecipes;
+import io.replistore.core.internal.recipes.runtime.FirstLoad;
 import io.replistore.core.time.ManualTicker;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -31,7 +32,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A view on a store that intermittently has no leader. */
+/** One of the store's own views, on a store that intermittently has no leader. */
 class RangeViewRetryTest {
   private final ManualTicker ticker = new ManualTicker();
   private final ReplicatedStore store =
@@ -51,9 +52,11 @@ class RangeViewRetryTest {
               ticker,
               MemoryBudget.onHeap(),
               () -> 0,
-              new BlockedRecipes()),
+              new BlockedRecipes(),
+              new FirstLoad(store::cluster, Duration.ofSeconds(5), true, false)),
           KeyRange.prefix("/a/"),
           ViewOptions.DEFAULT,
+          /* isOwn= */ true,
           ended::add);
   private @Nullable StoreException failure;
   private int attempts;
@@ -193,9 +196,11 @@ class RangeViewRetryTest {
             ticker,
             MemoryBudget.onHeap(),
             () -> 0,
-            new BlockedRecipes()),
+            new BlockedRecipes(),
+            new FirstLoad(store::cluster, Duration.ofSeconds(5), true, false)),
         KeyRange.prefix("/a/"),
         ViewOptions.DEFAULT,
+        /* isOwn= */ true,
         ended::add);
   }
 

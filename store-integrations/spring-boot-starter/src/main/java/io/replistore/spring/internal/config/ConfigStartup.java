@@ -33,10 +33,10 @@ import org.springframework.core.NestedExceptionUtils;
 
 /**
  * Opens configuration views for beans. Local data is normally good enough to start with. It is not
- * on a new member, which would start with the defaults, or if it is invalid, which the cluster may
- * have corrected meanwhile. In these cases this waits for the cluster, but only briefly: the quorum
- * may need this instance and those that are started after it. No quorum needs a client, so a client
- * fails instead of starting with the defaults.
+ * on a new initial member, which would start with the defaults, or if it is invalid, which the
+ * cluster may have corrected meanwhile. In these cases this waits for the cluster, but only
+ * briefly: the quorum may need this instance and those that are started after it. A member that
+ * knows of a cluster waits until it has data. No quorum needs a client, so a client fails instead.
  *
  * <p>Beans copy the values of the property source, so that view always waits, and for longer if
  * there is a quorum.
@@ -106,7 +106,7 @@ final class ConfigStartup {
             : coordination.config(prefix, explained, o -> options);
     boolean isUsable = current(view).filter(now -> now.revision().isAfter(EMPTY_STORE)).isPresent();
     boolean isCurrent = (needsCurrent || !isUsable) && awaitReady(view, isUsable, needsCurrent);
-    while (current(view).isEmpty() && relax.getAsBoolean()) {
+    while (current(view).isEmpty() && view.rejected().isPresent() && relax.getAsBoolean()) {
       reread(view);
     }
     if (!isCurrent || !failFast || current(view).isPresent()) {
@@ -146,7 +146,9 @@ final class ConfigStartup {
   /** The configuration in effect; empty if no valid one is known. */
   static <T> Optional<ConfigVersion<T>> current(ConfigView<T> view) {
     try {
-      return Optional.of(view.current());
+      return view instanceof StoreConfig<T> config
+          ? config.lastValid()
+          : Optional.of(view.current());
     } catch (UnavailableException e) {
       return Optional.empty();
     }
@@ -235,10 +237,16 @@ final class ConfigStartup {
       return true;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+      if (view instanceof StoreConfig<?> config) {
+        return config.awaitLoad(); // fails the start if the values are unknown
+      }
     } catch (ExecutionException | TimeoutException e) {
       if (isClient && failFast && !isUsable) {
         view.close();
         throw unavailable(view.prefix().utf8(), e);
+      }
+      if (!isClient && view instanceof StoreConfig<?> config && config.awaitLoad()) {
+        return true;
       }
       hasTimedOut |= e instanceof TimeoutException && !isUsable;
       log.warn(

@@ -13,6 +13,8 @@ import io.replistore.api.config.ConfigOptions;
 import io.replistore.api.config.ConfigReader;
 import io.replistore.api.config.ConfigView;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.api.internal.ClusterExtensions;
+import io.replistore.api.internal.LocalData;
 import io.replistore.core.InMemoryStore;
 import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
@@ -24,6 +26,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
@@ -126,6 +130,33 @@ class ConfigStartupTest {
       assertThat(progress.getAsLong()).isEqualTo(before + 100);
       Files.write(file, new byte[50]);
       assertThat(progress.getAsLong()).as("a transfer that begins again").isEqualTo(before + 100);
+    }
+  }
+
+  /** Failing would end the process that the recovery needs. */
+  @Test
+  void open_onAnEmptyMemberWithoutAQuorum_waitsForTheStoredValues() throws Exception {
+    try (TestCluster cluster = TestCluster.open()) {
+      cluster.leader().store().kv().put("/c/rate", "7");
+      cluster.awaitConverged();
+      cluster.members().forEach(TestMember::stop);
+      cluster.member("c").loseDisk();
+      cluster.member("a").restart();
+      ReplicatedStore empty = cluster.member("c").restart();
+      await().until(() -> ClusterExtensions.of(empty.cluster()).localData() == LocalData.MISSING);
+      ConfigStartup startup = new ConfigStartup(Duration.ZERO, true, false, ConfigOptions.DEFAULT);
+      FutureTask<Integer> start =
+          new FutureTask<>(() ->
+              ConfigStartup.current(
+                      startup.open(empty.coordination(), "/c/", RATE, () -> false, true))
+                  .orElseThrow()
+                  .value());
+      Thread thread = Thread.ofPlatform().start(start);
+      await().until(() -> start.isDone() || thread.getState() == Thread.State.TIMED_WAITING);
+
+      cluster.member("b").restart();
+
+      assertThat(start.get(1, TimeUnit.MINUTES)).isEqualTo(7);
     }
   }
 

@@ -1,11 +1,14 @@
 package io.replistore.raft.internal.control.bootstrap;
 
 import io.replistore.api.error.CorruptionException;
+import io.replistore.api.internal.LocalData;
 import io.replistore.api.internal.Log;
 import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.engine.state.LocalState;
 import io.replistore.core.internal.store.members.Incarnation;
+import io.replistore.core.internal.store.members.MemberTable;
 import io.replistore.raft.RaftStoreConfig;
+import io.replistore.raft.internal.common.context.LeaderTracker;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.lifecycle.Lifecycle;
@@ -28,6 +31,7 @@ public final class MemberStart {
   private final RaftStoreConfig config;
   private final Members members;
   private final Lifecycle lifecycle;
+  private final LeaderTracker leadership;
   private final MemberDisk disk;
   private final LocalState state;
   private final NodeLauncher launcher;
@@ -44,6 +48,7 @@ public final class MemberStart {
     this.config = context.config();
     this.members = context.members();
     this.lifecycle = context.lifecycle();
+    this.leadership = context.leadership();
     this.disk = base.disk();
     this.state = base.state();
     this.launcher = launcher;
@@ -83,6 +88,23 @@ public final class MemberStart {
         && lifecycle.state() == Lifecycle.State.JOINING) {
       disk.recordIncarnation(members.incarnation(members.self()).number());
     }
+  }
+
+  /** Any thread. */
+  public LocalData localData() {
+    if (members.founders().isEmpty()) {
+      // A joining member replays the history, in which later keys are absent.
+      MemberTable table = members.table();
+      boolean isAdmitted =
+          members.present().isPresent() || table.removed().contains(members.self());
+      return isAdmitted && !table.isEmpty() ? LocalData.PRESENT : LocalData.MISSING;
+    }
+    if (state.machine().appliedIndex() > 0) {
+      return LocalData.PRESENT;
+    }
+    return settings.mayBootstrap() && leadership.view().leader() == null
+        ? LocalData.NO_CLUSTER
+        : LocalData.MISSING;
   }
 
   /** Whether the state or a snapshot has more than the cluster's initial state. */

@@ -3,6 +3,7 @@ package io.replistore.raft.internal.control.view;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.Role;
 import io.replistore.api.cluster.RollbackWindow;
+import io.replistore.api.internal.LocalData;
 import io.replistore.core.internal.engine.request.ReadBarrier;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.control.health.HealthView;
@@ -29,4 +30,5 @@ public record ClusterParts(
     ReadBarrier barrier,
     AutopilotView autopilot,
     Supplier<Optional<RollbackWindow>> rollbackWindow,
-    UpgradeFinalizer finalizer) {}
+    UpgradeFinalizer finalizer,
+    Supplier<LocalData> localData) {}

@@ -17,6 +17,7 @@ import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.api.internal.LocalData;
 import io.replistore.core.internal.common.health.HealthSnapshot;
 import io.replistore.core.internal.common.threads.Rethrown;
 import io.replistore.core.internal.common.time.Deadline;
@@ -116,6 +117,11 @@ public final class ClusterView implements ClusterState {
   @Override
   public void setAttribute(String attribute, String value) {
     attributes.set(attribute, value);
+  }
+
+  @Override
+  public LocalData localData() {
+    return parts.localData().get();
   }
 
   @Override

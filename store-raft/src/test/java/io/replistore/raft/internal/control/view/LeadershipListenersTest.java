@@ -43,6 +43,7 @@ class LeadershipListenersTest {
             null,
             null,
             null,
+            null,
             null),
         new LocalAttributes(),
         events);

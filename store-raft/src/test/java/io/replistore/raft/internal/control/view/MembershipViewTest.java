@@ -72,6 +72,7 @@ class MembershipViewTest {
           null,
           new AutopilotView(context, null, new SettingsReporter(context, Runnable::run)),
           null,
+          null,
           null);
   private final MembershipView membership = new MembershipView(() -> parts);
 

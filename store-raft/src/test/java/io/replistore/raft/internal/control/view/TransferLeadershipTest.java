@@ -59,6 +59,7 @@ class TransferLeadershipTest {
             null,
             null,
             null,
+            null,
             null),
         new LocalAttributes(),
         Runnable::run);
