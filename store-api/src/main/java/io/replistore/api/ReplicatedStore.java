@@ -194,20 +194,26 @@ public interface ReplicatedStore extends AutoCloseable {
    * returns. Acknowledged writes are kept: a replicated store can be reopened from its data
    * directory.
    *
-   * <p>The sessions of {@link #coordination()} are closed first. Their leases are revoked if that
-   * succeeds within two seconds, so that other members need not wait for what this member held.
-   * Other leases are left as they are. Then pending calls fail: with {@link
-   * io.replistore.api.error.IndeterminateException} if their write may still be applied, otherwise
-   * with {@link StoreClosedException}. Watchers receive {@link
-   * io.replistore.api.watch.WatchSignal.Closed}. A second call has no further effect, but also
-   * returns only when the store is closed.
+   * <p>First, all workers, jobs, candidates and participants of {@link #coordination()} stop
+   * together, as if each were closed, while the store still serves their handlers. This waits for
+   * them for at most 20 seconds. A queue's handler or a job's run is interrupted after its {@code
+   * drainTimeout}, even if that is longer, and gets 2 more seconds. It does not wait on a store
+   * that has failed or has a manual clock, nor for a handler that closes the store, has called
+   * {@code System.exit}, or waits for a lock that the caller holds.
+   *
+   * <p>Next, the sessions are closed. Their leases are revoked if that succeeds within two seconds,
+   * so that other members need not wait for what this member held. Other leases are left as they
+   * are. Then pending calls fail: with {@link io.replistore.api.error.IndeterminateException} if
+   * their write may still be applied, otherwise with {@link StoreClosedException}. Watchers receive
+   * {@link io.replistore.api.watch.WatchSignal.Closed}. A second call has no further effect, but
+   * also returns only when the store is closed.
    *
    * <p>This waits up to 15 seconds for running listeners and dependent actions. A callback that is
    * still running then is interrupted, and its thread ends when it returns. A callback that has
    * called {@code System.exit} is not waited for, so a shutdown hook can close the store. If a
    * listener or dependent action calls this method, the call does not wait for that listener or
-   * action, nor for another thread that is closing the store. An interrupt does not abort the
-   * shutdown; the interrupt flag stays set.
+   * action, nor, after the drain, for another thread that is closing the store. An interrupt does
+   * not abort the shutdown; the interrupt flag stays set.
    *
    * <p>Under autopilot, a voter whose shutdown could be part of a scale-down that costs the quorum
    * also waits up to 5 seconds to hand over its vote.

@@ -1,6 +1,9 @@
 package io.replistore.raft;
 
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.coordination.LeaderWorker;
+import io.replistore.api.coordination.QueueWorker;
+import io.replistore.api.coordination.ScheduledJob;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.StoreClosedException;
@@ -11,6 +14,7 @@ import io.replistore.core.BackupFolder;
 import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.settings.Settings;
 import io.replistore.core.internal.common.settings.SettingsReader;
+import io.replistore.core.internal.engine.StoreEngine;
 import io.replistore.core.internal.store.backup.format.BackupHeaders;
 import io.replistore.raft.internal.control.bootstrap.OwnBackups;
 import java.nio.file.Path;
@@ -36,7 +40,7 @@ public final class RaftService implements AutoCloseable {
 
   private static final Duration READY_TIMEOUT = Duration.ofDays(1);
 
-  private final ReplicatedStore store;
+  private final StoreEngine store;
 
   /** Closed before the store, the last added first. Guarded by itself. */
   private final Deque<AutoCloseable> parts = new ArrayDeque<>();
@@ -45,7 +49,7 @@ public final class RaftService implements AutoCloseable {
   private boolean isClosed;
 
   private RaftService(ReplicatedStore store) {
-    this.store = store;
+    this.store = (StoreEngine) store;
   }
 
   /**
@@ -142,14 +146,12 @@ public final class RaftService implements AutoCloseable {
   }
 
   /**
-   * Makes {@link #close} close {@code part} while the store still works, so that a job or a worker
-   * can finish its current run. Parts are closed in reverse order.
+   * Makes {@link #close} close {@code part} while the store still works. Parts are closed in
+   * reverse order.
    *
-   * <p>Jobs, queue workers and leader workers that were added next to each other stop taking work
-   * and drain together, so they take as long as the slowest one. Any other part between two of them
-   * keeps their order. If a handler or a listener of the store closes the service, all parts are
-   * closed in turn. An interrupt cuts the drain of jobs and queue workers short, but not the
-   * hand-over of a leader worker.
+   * <p>All workers and jobs of the store {@linkplain ReplicatedStore#close drain together}, by
+   * default after the parts. If they use a part, such as a database, add one of them after that
+   * part: they then drain in its place.
    *
    * @throws StoreClosedException if the service is closed
    */
@@ -167,11 +169,34 @@ public final class RaftService implements AutoCloseable {
   public void close() {
     synchronized (parts) {
       isClosed = true;
-      try {
-        new ServiceParts().close(parts);
-      } finally {
-        store.close();
+      Error first = null;
+      for (AutoCloseable part = parts.poll(); part != null; part = parts.poll()) {
+        try {
+          closePart(part);
+        } catch (Exception | Error e) {
+          if (e instanceof InterruptedException) {
+            Thread.currentThread().interrupt();
+          }
+          if (first == null && e instanceof Error error) {
+            first = error;
+          } else {
+            log.warn("cannot close a part of the service", e);
+          }
+        }
+      }
+      store.close();
+      if (first != null) {
+        throw first;
       }
     }
+  }
+
+  private void closePart(AutoCloseable part) throws Exception {
+    if (part instanceof QueueWorker
+        || part instanceof LeaderWorker
+        || part instanceof ScheduledJob) {
+      store.drain();
+    }
+    part.close();
   }
 }

@@ -5,9 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.coordination.Coordination;
-import io.replistore.api.coordination.LeaderWorker;
+import io.replistore.api.coordination.LeaderHandler;
 import io.replistore.api.coordination.QueueWorker;
-import io.replistore.api.coordination.ScheduledJob;
 import io.replistore.api.coordination.SharedQueue;
 import io.replistore.core.LoopbackPorts;
 import io.replistore.core.NeedsSockets;
@@ -15,13 +14,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -57,71 +54,31 @@ class ServiceDrainTest {
   }
 
   @Test
-  void adjacentJobsAndWorkers_drainTogether_andOtherPartsKeepTheirOrder() {
-    CountDownLatch draining = new CountDownLatch(3);
-    service.closeFirst((QueueWorker) () -> events.add("last worker"));
-    service.closeFirst(() -> events.add("database"));
-    service.closeFirst((QueueWorker) () -> meet(draining));
-    service.closeFirst((LeaderWorker) () -> meet(draining));
-    service.closeFirst((ScheduledJob) () -> meet(draining));
-    service.closeFirst(() -> events.add("web server"));
-
-    service.close();
-
-    assertThat(events)
-        .containsExactly(
-            "web server", "together", "together", "together", "database", "last worker");
-  }
-
-  private void meet(CountDownLatch all) {
-    all.countDown();
-    try {
-      events.add(all.await(10, TimeUnit.SECONDS) ? "together" : "alone");
-    } catch (InterruptedException e) {
-      throw new AssertionError(e);
-    }
-  }
-
-  @Test
-  void interruptedCaller_cutsEveryDrainShort() {
+  void workers_drainTogether_inThePlaceOfTheOneThatIsAPart() {
+    CountDownLatch leading = new CountDownLatch(2);
+    CountDownLatch draining = new CountDownLatch(2);
+    LeaderHandler handler =
+        leadership -> {
+          try {
+            leading.countDown();
+            new CountDownLatch(1).await();
+          } finally {
+            draining.countDown();
+            events.add(draining.await(10, TimeUnit.SECONDS) ? "together" : "alone");
+          }
+        };
     Coordination coordination = service.store().coordination();
-    for (String name : List.of("a", "b")) {
-      coordination.queue(name).add("item");
-      service.closeFirst(
-          coordination
-              .queue(name)
-              .worker(
-                  claim -> {
-                    events.add(name);
-                    new CountDownLatch(1).await();
-                  },
-                  o -> o.drainTimeout(LONGER_THAN_THE_TEST)));
-    }
-    await().until(() -> events.size() == 2);
+    coordination.election("a").worker(handler);
+    service.closeFirst(() -> events.add("database"));
+    service.closeFirst(coordination.election("b").worker(handler));
+    service.closeFirst(() -> events.add("web server"));
     service.closeFirst(() -> Thread.currentThread().interrupt());
+    await().until(() -> leading.getCount() == 0);
 
     service.close();
 
     assertThat(Thread.interrupted()).isTrue();
-  }
-
-  @Test
-  void interruptedCaller_stillWaitsForALeaderWorker() {
-    CountDownLatch cutShort = new CountDownLatch(2);
-    service.closeFirst(
-        (QueueWorker)
-            () -> {
-              assertThatThrownBy(new CountDownLatch(1)::await)
-                  .isInstanceOf(InterruptedException.class);
-              cutShort.countDown();
-            });
-    service.closeFirst((LeaderWorker) () -> meet(cutShort));
-    service.closeFirst(() -> Thread.currentThread().interrupt());
-
-    service.close();
-
-    assertThat(Thread.interrupted()).isTrue();
-    assertThat(events).containsExactly("together");
+    assertThat(events).containsExactly("web server", "together", "together", "database");
   }
 
   @Test
@@ -139,28 +96,6 @@ class ServiceDrainTest {
 
     assertThatThrownBy(service::close).isSameAs(first);
     assertThat(events).containsExactly("database");
-  }
-
-  @Test
-  void threadCannotStart_theCallerClosesThePart() {
-    ThreadFactory exhausted =
-        work ->
-            new Thread(work) {
-              @Override
-              public synchronized void start() {
-                throw new OutOfMemoryError("unable to create native thread");
-              }
-            };
-    List<AutoCloseable> parts =
-        List.of(
-            (LeaderWorker) () -> events.add("leader " + Thread.currentThread().isInterrupted()),
-            (QueueWorker) () -> events.add("queue " + Thread.currentThread().isInterrupted()));
-
-    Thread.currentThread().interrupt();
-    new ServiceParts(exhausted).close(new ArrayDeque<>(parts));
-
-    assertThat(Thread.interrupted()).isTrue();
-    assertThat(events).containsExactly("leader false", "queue true");
   }
 
   @Test

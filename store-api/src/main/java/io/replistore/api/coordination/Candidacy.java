@@ -18,24 +18,25 @@ public interface Candidacy extends AutoCloseable {
   Optional<Leadership> leadership();
 
   /**
-   * Withdraws the candidate: gives up its leadership, if any, and its position in the queue. Like
-   * {@link HeldLock#close}, this blocks for one write and never throws. Closing twice does nothing.
+   * Withdraws the candidate: gives up its leadership, if any, and its position in the queue. Waits
+   * until {@link CandidateListener#onRevoked} has returned and the leadership is released, at most
+   * for the {@linkplain ElectionOptions#handOverTimeout hand-over timeout}. Never throws. Closing
+   * twice does nothing.
    *
-   * <p>With a {@linkplain ElectionOptions#handOverTimeout hand-over}, this waits as {@link
-   * #withdraw} does, unless the caller is the listener or is interrupted.
+   * <p>This does not wait if the caller is the listener, holds a lock for which the listener waits,
+   * or is interrupted; the hand-over then continues. If the listener waits for the caller in
+   * another way, use {@link #withdraw}.
    */
   @Override
   void close();
 
   /**
-   * As {@link #close}, for a graceful shutdown: the returned future completes when the {@link
+   * As {@link #close}, without blocking: the returned future completes when the {@link
    * CandidateListener} has been notified of the lost leadership and has returned. Until then the
    * leader's work may still be running. Afterwards the listener is not called again.
    *
-   * <p>By default the leadership is released first, so the next leader may start while this one
-   * still works. With a {@linkplain ElectionOptions#handOverTimeout hand-over}, this call does not
-   * block, and the leadership is released when the listener has returned or the timeout has passed.
-   * The future then waits for the release and the listener for at most that timeout again.
+   * <p>The leadership is released when the listener has returned or the hand-over timeout has
+   * passed. The future then waits for the release and the listener for at most that timeout again.
    *
    * <p>The future never fails. If the listener itself makes this call, the future completes
    * immediately, because a listener that waited for itself would deadlock.

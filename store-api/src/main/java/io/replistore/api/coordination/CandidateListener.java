@@ -8,7 +8,8 @@ import io.replistore.api.error.StoreException;
  * <ul>
  *   <li>Notifications: each {@link #onElected} is followed by exactly one {@link #onRevoked} before
  *       the next {@code onElected}. {@code Leadership.isHeld} already returns false when {@code
- *       onRevoked} is called, except in a {@linkplain ElectionOptions#handOverTimeout hand-over}.
+ *       onRevoked} is called. In a {@linkplain ElectionOptions#handOverTimeout hand-over}, the
+ *       guard holds and the next leader waits until {@code onRevoked} has returned.
  *   <li>Order: one call at a time, in the order of the events. {@code onRevoked} can only be called
  *       after {@code onElected} has returned, so do the leader's work on your own thread.
  *   <li>Thread: one of the store's listener threads, not always the same one. (In an in-memory
@@ -17,9 +18,8 @@ import io.replistore.api.error.StoreException;
  *   <li>Blocking: allowed, and so are calling the store and closing the candidacy. A blocked call
  *       delays the next call of this listener, and the candidate only campaigns again after {@code
  *       onRevoked} has returned.
- *   <li>Exceptions: logged, and the candidate keeps its leadership. After an exception of {@code
- *       onElected}, the store's health shows a warning until that leadership ends. A {@link
- *       LeaderWorker} lets another candidate try instead.
+ *   <li>Exceptions: logged. If {@code onElected} throws, {@code onRevoked} follows, and the next
+ *       candidate takes over, as when the handler of a {@link LeaderWorker} fails.
  *   <li>Last call: if {@code onElected} was called last when the {@link Candidacy} is closed or the
  *       session ends, {@code onRevoked} is called once more; otherwise no further call is made. The
  *       future of {@link Candidacy#withdraw} completes after that.

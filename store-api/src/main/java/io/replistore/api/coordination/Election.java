@@ -53,11 +53,7 @@ public interface Election {
     return join(Bytes.utf8(value), listener);
   }
 
-  /**
-   * As {@link #join(Bytes, CandidateListener)}, with options. Set a {@linkplain
-   * ElectionOptions#handOverTimeout hand-over timeout}, so that after a resignation or withdrawal
-   * the next leader starts only when this one has stopped its work.
-   */
+  /** As {@link #join(Bytes, CandidateListener)}, with options. */
   Candidacy join(Bytes value, CandidateListener listener, UnaryOperator<ElectionOptions> options);
 
   /**
@@ -70,19 +66,17 @@ public interface Election {
   }
 
   /**
-   * Starts a worker with a hand-over timeout of 30 seconds; see {@link #worker(LeaderHandler,
-   * UnaryOperator)}.
+   * Starts a worker with the default options; see {@link #worker(LeaderHandler, UnaryOperator)}.
    */
   default LeaderWorker worker(LeaderHandler handler) {
     return worker(handler, options -> options);
   }
 
   /**
-   * Adds a candidate that runs {@code handler} while it leads; see {@link LeaderWorker}. The caller
-   * must close the worker. Does not block. The candidate's value is the name of this member or
-   * client, which the handler can change with {@link Leadership#proclaim}.
+   * Adds a candidate that runs {@code handler} while it leads; see {@link LeaderWorker}. Does not
+   * block. The candidate's value is the name of this member or client, which the handler can change
+   * with {@link Leadership#proclaim}.
    *
-   * @param options starts from a hand-over timeout of 30 seconds
    * @throws NotPermittedException if the store is read-only
    * @throws HoldLostException if the session has already ended
    * @throws StoreClosedException if the store is closed

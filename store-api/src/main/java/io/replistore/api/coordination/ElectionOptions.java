@@ -7,17 +7,17 @@ import java.time.Duration;
  * Options for a candidate of an {@link Election}.
  *
  * <pre>{@code
- * election.join("node-a", listener, o -> o.handOverTimeout(Duration.ofSeconds(30)));
+ * election.join("node-a", listener, o -> o.handOverTimeout(Duration.ofMinutes(2)));
  * }</pre>
  *
- * @param handOverTimeout how long a leader that resigns or withdraws keeps the leadership while
- *     {@link CandidateListener#onRevoked} finishes its work. Afterwards its guard is false, and the
- *     next leader starts. With zero there is no hand-over: the leadership is released first. The
- *     option of the departing leader applies, and a lost session has no hand-over
+ * @param handOverTimeout how long a leader that resigns or withdraws keeps the leadership while its
+ *     handler or {@link CandidateListener#onRevoked} finishes. Afterwards its guard is false, and
+ *     the next leader starts. With zero there is no hand-over: the leadership is released first.
+ *     The option of the departing leader applies, and a lost session has no hand-over
  */
 public record ElectionOptions(Duration handOverTimeout) {
-  /** No hand-over. */
-  public static final ElectionOptions DEFAULT = new ElectionOptions(Duration.ZERO);
+  /** A hand-over timeout of 30 seconds. */
+  public static final ElectionOptions DEFAULT = new ElectionOptions(Duration.ofSeconds(30));
 
   /**
    * Checks the timeout.
@@ -31,11 +31,7 @@ public record ElectionOptions(Duration handOverTimeout) {
     }
   }
 
-  /**
-   * Sets the hand-over timeout.
-   *
-   * <p>For a {@code LeaderWorker}, the default is 30 s, and it limits the wait for the handler.
-   */
+  /** Sets the hand-over timeout. */
   public ElectionOptions handOverTimeout(Duration timeout) {
     return new ElectionOptions(timeout);
   }

@@ -60,14 +60,14 @@ public interface ItemQueue {
    */
   QueueConsumer consumer();
 
-  /** Starts a worker with the default options, which the caller must close. */
+  /** Starts a worker with the default options. */
   default QueueWorker worker(QueueHandler handler) {
     return worker(handler, options -> options);
   }
 
   /**
-   * Starts a worker, which the caller must close. Does not wait for the store. The worker uses the
-   * same session as a {@link #consumer}, and completes one item and claims the next in one write.
+   * Starts a worker. Does not wait for the store. The worker uses the same session as a {@link
+   * #consumer}, and completes one item and claims the next in one write.
    */
   QueueWorker worker(QueueHandler handler, UnaryOperator<WorkerOptions> options);
 

@@ -30,10 +30,9 @@ public interface LeaderWorker extends AutoCloseable {
   /**
    * Interrupts the handler, and passes the leadership on when the handler has returned. Waits for
    * that at most for the {@linkplain ElectionOptions#handOverTimeout hand-over timeout}, and then
-   * releases the leadership anyway. Call this method before closing the store. A call from the
-   * handler does not wait. If the calling thread is interrupted, the call returns with the
-   * interrupt flag set, and the leadership stays until the handler has returned or the timeout has
-   * expired, unless the store closes first. Closing twice does nothing.
+   * releases the leadership anyway. A call from the handler does not wait. If the calling thread is
+   * interrupted, the call returns with the interrupt flag set, and the leadership stays until the
+   * handler has returned or the timeout has expired. Closing twice does nothing.
    */
   @Override
   void close();

@@ -35,11 +35,11 @@ public interface Leadership extends Fenced {
 
   /**
    * Passes the leadership to the next candidate. This candidate moves to the end of the queue, and
-   * its {@link CandidateListener#onRevoked} is called. Like {@link HeldLock#close}, this blocks for
-   * one write and never throws. Does nothing if the leadership was lost.
+   * its {@link CandidateListener#onRevoked} is called. Does not block, and never throws. Does
+   * nothing if the leadership was lost.
    *
-   * <p>With a {@linkplain ElectionOptions#handOverTimeout hand-over}, this does not block, and the
-   * leadership stays held until {@code onRevoked} has returned.
+   * <p>{@link #isHeld} returns false at once. The guard holds until {@code onRevoked} or the
+   * worker's handler has returned; see {@link ElectionOptions#handOverTimeout}.
    */
   void resign();
 }

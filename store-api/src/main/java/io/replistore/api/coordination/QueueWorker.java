@@ -79,8 +79,8 @@ public interface QueueWorker extends AutoCloseable {
    * Stops claiming items, and waits until the running handlers have returned and their items are
    * completed. After {@link WorkerOptions#drainTimeout}, or if the caller is interrupted, this
    * method interrupts the handlers, waits at most two more seconds, and forgives those deliveries,
-   * unless the limit is 1: those items become dead letters. Close the worker before closing the
-   * store. A call from a handler does not wait. Closing twice does nothing.
+   * unless the limit is 1: those items become dead letters. A call from a handler does not wait.
+   * Closing twice does nothing.
    */
   @Override
   void close();

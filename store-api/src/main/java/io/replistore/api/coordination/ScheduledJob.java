@@ -74,10 +74,9 @@ package io.replistore.api.coordination;
 public interface ScheduledJob extends AutoCloseable {
   /**
    * Starts no further run, and hands the job over when the current run has returned. After {@link
-   * JobOptions#drainTimeout}, or if the caller is interrupted, the run is interrupted. Call this
-   * method before closing the store, or the next owner treats the stop as a crash. A call from the
-   * handler does not wait. Closing twice does nothing. The time during which the job is closed on
-   * all instances counts as downtime.
+   * JobOptions#drainTimeout}, or if the caller is interrupted, the run is interrupted. A call from
+   * the handler does not wait. Closing twice does nothing. The time during which the job is closed
+   * on all instances counts as downtime.
    */
   @Override
   void close();

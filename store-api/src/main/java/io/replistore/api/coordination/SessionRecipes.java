@@ -59,7 +59,7 @@ public interface SessionRecipes {
 
   /**
    * Runs {@code handler} on a schedule, on one of the instances that make this call with the same
-   * name; see {@link ScheduledJob}. The caller must close the job. Does not wait for the store.
+   * name; see {@link ScheduledJob}. Does not wait for the store.
    *
    * @param name identifies the job and its records
    * @throws InvalidArgumentException if {@code name} is empty, or the function of {@link

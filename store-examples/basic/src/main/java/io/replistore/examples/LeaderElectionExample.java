@@ -8,7 +8,6 @@ import io.replistore.api.coordination.Session;
 import io.replistore.api.kv.Op;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.time.ManualTicker;
-import java.time.Duration;
 import java.util.Optional;
 
 /** Leader election among application nodes, with a failover. */
@@ -49,7 +48,7 @@ public final class LeaderElectionExample {
       this.name = name;
       this.store = store;
       this.session = store.coordination().openSession();
-      session.election("billing").join(name, this, o -> o.handOverTimeout(Duration.ofSeconds(30)));
+      session.election("billing").join(name, this);
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.replistore.raft.internal;
 
-import io.replistore.api.ReplicatedStore;
 import io.replistore.api.backup.BackupTarget;
 import io.replistore.api.cluster.Alarm;
 import io.replistore.api.cluster.MemberId;
@@ -286,7 +285,7 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
     store.onOpened();
   }
 
-  ReplicatedStore store() {
+  StoreEngine store() {
     return store;
   }
 

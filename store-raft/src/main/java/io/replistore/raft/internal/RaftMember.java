@@ -208,9 +208,15 @@ public final class RaftMember {
    * returns. The caller must first disconnect this member from the network.
    */
   public void kill() {
+    skipDrain();
     member.reject();
     gate.end();
     store().close();
+  }
+
+  /** Makes closing its store wait for no worker or job. */
+  public void skipDrain() {
+    member.store().skipDrain();
   }
 
   private void close() {

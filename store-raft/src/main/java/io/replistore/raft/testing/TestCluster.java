@@ -243,9 +243,10 @@ public final class TestCluster implements AutoCloseable {
   }
 
   /**
-   * Closes all members, including paused ones. Files below {@link TestClusterOptions#directory} are
-   * kept. When this returns, all threads of the members have ended, except for the few that all
-   * stores of the JVM share. Closing twice does nothing.
+   * Closes all members, including paused ones, without waiting for their workers and jobs. Files
+   * below {@link TestClusterOptions#directory} are kept. When this returns, all threads of the
+   * members have ended, except for the few that all stores of the JVM share. Closing twice does
+   * nothing.
    */
   @Override
   public void close() {

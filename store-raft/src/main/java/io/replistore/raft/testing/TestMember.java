@@ -224,12 +224,13 @@ public final class TestMember {
     network.thaw(address());
   }
 
-  /** Closes the store, whatever state the member is in. */
+  /** Closes the store in any state, and without a drain: no member is left to take work over. */
   synchronized void close() {
     if (isPaused()) {
       resume();
     }
     if (isUp()) {
+      running().skipDrain();
       stop();
     }
   }

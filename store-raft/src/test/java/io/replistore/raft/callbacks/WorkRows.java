@@ -83,22 +83,22 @@ final class WorkRows {
   }
 
   private static void candidate(ReplicatedStore store, Fault fault) {
-    store
-        .coordination()
-        .election("planner")
-        .join(
-            "a",
-            new CandidateListener() {
-              @Override
-              public void onElected(Leadership leadership) {
-                fault.raise();
-              }
+    Election election = store.coordination().election("planner");
+    election.join(
+        "a",
+        new CandidateListener() {
+          @Override
+          public void onElected(Leadership leadership) {
+            fault.raise();
+          }
 
-              @Override
-              public void onRevoked(LossReason reason) {}
-            });
-
-    until(() -> store.cluster().localHealth().reason().contains("planner"));
+          @Override
+          public void onRevoked(LossReason reason) {}
+        });
+    fault.awaitCall();
+    AtomicBoolean hasSuccessor = new AtomicBoolean();
+    election.worker(leadership -> hasSuccessor.set(true));
+    until(hasSuccessor::get);
   }
 
   private static void schedule(ReplicatedStore store, Fault fault) {

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.StoreLimits;
+import io.replistore.api.coordination.SharedQueue;
 import io.replistore.api.error.LeaseNotFoundException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
@@ -24,8 +25,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -54,6 +57,27 @@ class TestMemberTest {
 
       assertThat(old.restart().kv().get("after").utf8()).isEqualTo("2");
       cluster.awaitConverged();
+    }
+  }
+
+  @Test
+  @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void killAndClose_blockedHandlers_areNotWaitedFor() throws InterruptedException {
+    CountDownLatch begun = new CountDownLatch(3);
+    try (TestCluster cluster = TestCluster.open()) {
+      for (TestMember member : cluster.members()) {
+        SharedQueue queue = member.store().coordination().queue(member.name());
+        queue.add("item");
+        queue.worker(
+            claim -> {
+              begun.countDown();
+              new CountDownLatch(1).await();
+            },
+            o -> o.drainTimeout(Duration.ofHours(1)));
+      }
+      begun.await();
+
+      cluster.followers().getFirst().kill();
     }
   }
 

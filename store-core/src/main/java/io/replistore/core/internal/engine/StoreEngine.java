@@ -47,6 +47,7 @@ public final class StoreEngine extends FrontendStore {
   private final BackupJobs backups;
   private final Maintenance maintenance;
   private final CloseOnce closing;
+  private volatile boolean skipsDrain;
 
   /**
    * The parts that are provided from outside.
@@ -202,8 +203,22 @@ public final class StoreEngine extends FrontendStore {
     frontend.sessions().onOpened(state.store().revision());
   }
 
+  /** The first step of {@link #close}, during which the store still serves. */
+  public void drain() {
+    frontend
+        .sessions()
+        .work()
+        .drain(() -> !skipsDrain && !closing.hasBegun() && state.serving().now().failure() == null);
+  }
+
+  /** Makes {@link #close} wait for no handler, also if it has begun. */
+  public void skipDrain() {
+    skipsDrain = true;
+  }
+
   @Override
   public void close() {
+    drain();
     closing.run();
   }
 

@@ -8,16 +8,19 @@ import io.replistore.core.InMemoryStore;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** A listener exits the JVM while a shutdown hook closes the store. This must not deadlock. */
+/** A callback exits the JVM while a shutdown hook closes the store. This must not deadlock. */
 class ExitInListenerTest {
   /** A close polls its threads. One that waited for the listener would do so far more often. */
   private static final long WAITS_MAX = 25;
 
-  @Test
-  void close_inAShutdownHook_doesNotWaitForTheListenerThatExits() throws Exception {
-    Process process = start();
+  @ParameterizedTest
+  @ValueSource(strings = {"listener", "handler"})
+  void close_inAShutdownHook_doesNotWaitForTheCallbackThatExits(String callback) throws Exception {
+    Process process = start(callback);
 
     String waits = new String(process.getInputStream().readAllBytes(), UTF_8).strip();
 
@@ -25,14 +28,15 @@ class ExitInListenerTest {
     assertThat(Long.parseLong(waits)).isLessThan(WAITS_MAX);
   }
 
-  private static Process start() throws IOException {
+  private static Process start(String callback) throws IOException {
     return new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-XX:TieredStopAtLevel=1",
             "-XX:+UseSerialGC",
             "-cp",
             System.getProperty("java.class.path"),
-            Exiting.class.getName())
+            Exiting.class.getName(),
+            callback)
         .redirectError(ProcessBuilder.Redirect.DISCARD)
         .start();
   }
@@ -44,6 +48,10 @@ class ExitInListenerTest {
     public static void main(String[] args) {
       ReplicatedStore store = InMemoryStore.create();
       Runtime.getRuntime().addShutdownHook(new Thread(() -> close(store)));
+      if (args[0].equals("handler")) {
+        store.coordination().election("e").worker(leadership -> System.exit(3));
+        new CompletableFuture<>().join();
+      }
       store
           .watch()
           .key(

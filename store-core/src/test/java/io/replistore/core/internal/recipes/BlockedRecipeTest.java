@@ -156,7 +156,7 @@ class BlockedRecipeTest extends ScriptedFixture {
     listeners = stuck::add;
     CompletableFuture<Void> left = candidacy.withdraw();
     listeners = Runnable::run;
-    assertThat(a.leadership().isHeld()).isTrue();
+    assertThat(keys("election")).hasSize(1);
 
     clock.advance(SOON);
     assertThat(keys("election")).isEmpty();

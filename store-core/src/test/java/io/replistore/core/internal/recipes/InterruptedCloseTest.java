@@ -30,7 +30,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** An interrupt of the closing thread does not pass on what a handler still works on. */
+/** A close that cannot wait does not pass on what a handler still works on. */
 class InterruptedCloseTest {
   private final ReplicatedStore store = InMemoryStore.create();
   private final Election election = store.coordination().election("e");
@@ -105,6 +105,34 @@ class InterruptedCloseTest {
     closeInterrupted(candidacy::close);
 
     await().untilTrue(isWorking);
+    assertLeadsUntilTheHandlerReturns();
+  }
+
+  @Test
+  void candidacy_listenerWaitsForALockOfTheCaller_isNotWaitedFor() {
+    Object lock = new Object();
+    Candidacy candidacy =
+        election.join(
+            "a",
+            new CandidateListener() {
+              @Override
+              public void onElected(Leadership leadership) {
+                isWorking.set(true);
+              }
+
+              @Override
+              public void onRevoked(LossReason reason) {
+                synchronized (lock) {
+                  work();
+                }
+              }
+            });
+    await().untilTrue(isWorking);
+
+    synchronized (lock) {
+      candidacy.close();
+    }
+
     assertLeadsUntilTheHandlerReturns();
   }
 

@@ -203,6 +203,7 @@ public final class Client {
   }
 
   void close() {
+    store.frontend().sessions().work().drain(() -> !closing.hasBegun());
     closing.run();
   }
 

@@ -10,6 +10,7 @@ import io.replistore.api.coordination.LeaderListener;
 import io.replistore.api.coordination.Leadership;
 import io.replistore.api.coordination.LossReason;
 import io.replistore.api.coordination.SessionRecipes;
+import io.replistore.core.internal.recipes.lock.LockHandle;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.SimulatedProcess;
 import io.replistore.simulator.Simulation;
@@ -78,10 +79,9 @@ final class ElectionWorkload extends RecipeWorkload {
     @Override
     public void onRevoked(LossReason reason) {
       check(term != null, "onRevoked without onElected");
-      if (handsOver && reason == LossReason.CLOSED) {
+      check(!term.leadership.isHeld(), "isHeld is true during onRevoked");
+      if (handsOver && (reason == LossReason.CLOSED || reason == LossReason.STORE_CLOSED)) {
         finishWork(term);
-      } else {
-        check(!term.leadership.isHeld(), "onRevoked without a lost leadership");
       }
       term = null;
       defect.accept(store);
@@ -91,7 +91,7 @@ final class ElectionWorkload extends RecipeWorkload {
     private void finishWork(Term last) {
       Duration began = simulation.elapsed();
       pause(500);
-      boolean isHeld = last.holder.observe();
+      boolean isHeld = ((LockHandle) last.leadership).acquisition().isHeld();
       for (int i = 0; i < 100 && !isHeld && !last.isLost.get(); i++) {
         simulation.sleep(Duration.ofMillis(100)); // a loss is reported on another thread
       }
@@ -115,7 +115,7 @@ final class ElectionWorkload extends RecipeWorkload {
                     .join(
                         store.cluster().self().toString(),
                         this,
-                        o -> handsOver ? o.handOverTimeout(HAND_OVER) : o));
+                        o -> o.handOverTimeout(handsOver ? HAND_OVER : Duration.ZERO)));
         session = current;
       }
       if (term != null) {

@@ -17,6 +17,7 @@ enum RecipeIncident {
   FAILING_JOB,
   BAD_ITEMS,
   CLOSED_LEADER,
+  CLOSED_STORE,
   HUNG_LEADER,
   STALLED_LISTENER,
   LOST_HISTORY,
@@ -38,9 +39,10 @@ enum RecipeIncident {
         && dice.oneIn(2)) {
       return List.of(PARTITIONED_CONSUMER);
     }
-    return dice.some(
-        EnumSet.complementOf(EnumSet.of(OVERSIZED_GROUP, PARTITIONED_CONSUMER)),
-        dice.oneIn(4) ? 1 : 0);
+    if (dice.oneIn(4)) {
+      return dice.some(EnumSet.complementOf(EnumSet.of(OVERSIZED_GROUP, PARTITIONED_CONSUMER)), 1);
+    }
+    return dice.oneIn(2) ? List.of(CLOSED_STORE) : List.of();
   }
 
   int votersMin() {
@@ -67,6 +69,7 @@ enum RecipeIncident {
       case FAILING_JOB -> jobs.failEverywhere();
       case BAD_ITEMS -> new WorkerIncidents(operator).mixBadItems();
       case CLOSED_LEADER -> new WorkerIncidents(operator).closeLeader();
+      case CLOSED_STORE -> new CloseIncident(operator).run();
       case HUNG_LEADER -> holders.hangLeader();
       case STALLED_LISTENER -> holders.stallListener();
       case LOST_HISTORY -> configs.changeUnobserved();

@@ -3,6 +3,7 @@ package io.replistore.core.internal.common.threads;
 import io.replistore.core.internal.common.time.Deadline;
 import io.replistore.core.internal.common.util.DaemonThreadFactory;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -53,6 +54,11 @@ public class DaemonPool extends ThreadPoolExecutor {
   /** Whether the caller is one of its threads. */
   public final boolean isInside() {
     return factory.isInside();
+  }
+
+  /** The threads that are alive. */
+  public final List<Thread> threads() {
+    return List.copyOf(alive);
   }
 
   final Set<Worker> workers() {

@@ -1,5 +1,9 @@
 package io.replistore.core.internal.common.threads;
 
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadInfo;
+import java.util.concurrent.locks.AbstractOwnableSynchronizer;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /** Inspects the stack of a thread that runs application code. */
@@ -31,6 +35,16 @@ public final class StackInspector {
         .anyMatch(frame ->
             frame.getClassName().equals("java.lang.Runtime")
                 && frame.getMethodName().equals("exit"));
+  }
+
+  /** Whether {@code thread} waits for a monitor or a lock that the calling thread holds. */
+  public static boolean waitsForCaller(Thread thread) {
+    if (thread.getState() != Thread.State.BLOCKED
+        && !(LockSupport.getBlocker(thread) instanceof AbstractOwnableSynchronizer)) {
+      return false;
+    }
+    ThreadInfo info = ManagementFactory.getThreadMXBean().getThreadInfo(thread.threadId());
+    return info != null && info.getLockOwnerId() == Thread.currentThread().threadId();
   }
 
   /**

@@ -5,6 +5,7 @@ import io.replistore.core.time.Ticker;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /** The point in time at which a timeout ends. A timeout that is too long to add means "never". */
 public final class Deadline {
@@ -66,6 +67,14 @@ public final class Deadline {
   /** As {@link #left}, in nanoseconds. */
   public long leftNanos() {
     return Math.max(0, Nanos.plus(nanos, -ticker.nanos()));
+  }
+
+  /** Completes when {@code wait} has completed or failed, or at the deadline. */
+  public CompletableFuture<Void> limit(CompletableFuture<?> wait) {
+    CompletableFuture<Void> over = new CompletableFuture<>();
+    Ticker.Timer timer = whenOver(() -> over.complete(null));
+    var _ = wait.whenComplete((result, failure) -> over.complete(null));
+    return over.thenRun(timer::cancel);
   }
 
   /** Runs {@code task} at the deadline, or immediately on this thread if it has passed. */

@@ -12,10 +12,13 @@ import io.replistore.api.error.HoldLostException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.internal.Log;
+import io.replistore.api.internal.MessageText;
 import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.threads.ListenerCall;
 import io.replistore.core.internal.common.threads.NeverBlocks;
 import io.replistore.core.internal.common.threads.Tasks;
+import io.replistore.core.internal.common.time.Backoff;
+import io.replistore.core.internal.common.time.Deadline;
 import io.replistore.core.internal.common.util.Futures;
 import io.replistore.core.internal.recipes.lock.Acquisition;
 import io.replistore.core.internal.recipes.lock.Predecessors;
@@ -23,6 +26,7 @@ import io.replistore.core.internal.recipes.lock.QueuedKey;
 import io.replistore.core.internal.recipes.lock.QueuedKey.Mode;
 import io.replistore.core.internal.recipes.runtime.BlockedRecipes;
 import io.replistore.core.internal.recipes.runtime.FailureStreak;
+import io.replistore.core.internal.recipes.runtime.OpenWork;
 import io.replistore.core.internal.recipes.runtime.RecipeContext;
 import io.replistore.core.internal.recipes.session.BoundSession;
 import io.replistore.core.internal.recipes.session.RecipeKeys;
@@ -31,23 +35,38 @@ import io.replistore.core.internal.recipes.session.RecipeName;
 import io.replistore.core.internal.recipes.session.SessionSource;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A candidate in an election. It takes a place in the queue, and a new one whenever it loses the
- * last. It rejoins only after its listener has returned from {@code onRevoked}.
+ * last. It hands over and rejoins only when the leader's work has stopped, and pauses outside the
+ * queue after that work has failed.
  *
  * <p>Only the {@link #loop} changes its state.
  */
-final class Candidate implements Candidacy, RecipeLoop.Recipe {
+final class Candidate implements Candidacy, RecipeLoop.Recipe, OpenWork.Work {
   private static final Log log = Slf4jLog.of(Candidate.class);
 
   private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
+
+  /** How often closing checks whether the leader's work waits for the closing thread. */
+  private static final long RECHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
+  /** A listener that runs the work itself, and stops it with an interrupt. */
+  interface Worker extends CandidateListener {
+    /** Completes when the work of the latest leadership has stopped. */
+    CompletableFuture<Void> returned();
+  }
 
   private final String name;
   private final SessionSource sessions;
@@ -58,14 +77,21 @@ final class Candidate implements Candidacy, RecipeLoop.Recipe {
   private final Executor listeners;
   private final Duration handOverTimeout;
   private final BlockedRecipes.Status status;
-
-  /** Shows that {@code onElected} has thrown, until that leadership ends. */
-  private final BlockedRecipes.Status listenerStatus;
-
+  private final BlockedRecipes.Status failing;
+  private final FailureStreak streak = new FailureStreak();
+  private final Backoff pauses = FailureStreak.trials();
   private final RecipeLoop loop;
   private final CompletableFuture<Void> left = new CompletableFuture<>();
   private volatile boolean isClosed;
   private volatile @Nullable QueueLeadership leadership;
+
+  /** As {@link #leadership}, but kept during the hand-over. */
+  private volatile @Nullable QueueLeadership lastWon;
+
+  private boolean isPauseDue;
+
+  /** Forgets the failures; null until the leader's work has ended by itself. */
+  private Ticker.@Nullable Timer recovery;
 
   /** The place in the queue, until it leads or fails. */
   private volatile @Nullable Acquisition place;
@@ -98,7 +124,7 @@ final class Candidate implements Candidacy, RecipeLoop.Recipe {
     listeners = task -> Tasks.executeOrRun(context.listeners(), task);
     handOverTimeout = options.handOverTimeout();
     status = context.blocked().add("a candidate of election", name);
-    listenerStatus = context.blocked().add("the leader of election", name);
+    failing = context.blocked().add("the leader of election", name);
     loop = new RecipeLoop(context, status, this);
   }
 
@@ -116,7 +142,14 @@ final class Candidate implements Candidacy, RecipeLoop.Recipe {
 
   @Override
   public void step() {
-    if (!isClosed && leadership == null && !loop.isWaiting()) {
+    if (isClosed || leadership != null || loop.isWaiting()) {
+      return;
+    }
+    if (isPauseDue) {
+      isPauseDue = false;
+      // If it is not elected in that time, another candidate does the work.
+      loop.pause(pauses, () -> recoverLater(failing::onWorking));
+    } else {
       loop.awaitSession(sessions, this::enter);
     }
   }
@@ -178,6 +211,10 @@ final class Candidate implements Candidacy, RecipeLoop.Recipe {
                     RecipeName.of(held.key()),
                     won.token()));
     leadership = won;
+    lastWon = won;
+    if (recovery != null) {
+      recoverLater(this::forgetFailures);
+    }
     call(() -> {
       // A win just before close is not reported: the work would start only to be stopped.
       if (!isClosed) {
@@ -192,8 +229,42 @@ final class Candidate implements Candidacy, RecipeLoop.Recipe {
     try {
       listener.onElected(won);
     } catch (Throwable e) {
-      listenerStatus.onBlocked(FailureStreak.ofElectedListener(e));
+      giveUp(won, e);
       throw e;
+    }
+  }
+
+  /** The leader's work has ended by itself, so the other candidates try first. */
+  void giveUp(QueueLeadership held, @Nullable Throwable failure) {
+    loop.post(() -> {
+      cancelRecovery();
+      if (failure == null) {
+        forgetFailures();
+      } else {
+        streak.onFailure(failure);
+      }
+      if (streak.keepsFailing()) {
+        failing.onBlocked("its work keeps failing: " + streak.cause());
+      }
+      isPauseDue = true;
+      stepDown(held, LossReason.CLOSED);
+    });
+  }
+
+  private void forgetFailures() {
+    streak.reset();
+    pauses.reset();
+    failing.onWorking();
+  }
+
+  private void recoverLater(Runnable forget) {
+    cancelRecovery();
+    recovery = context.ticker().schedule(FailureStreak.PAUSE_MAX, () -> loop.post(forget));
+  }
+
+  private void cancelRecovery() {
+    if (recovery != null) {
+      recovery.cancel();
     }
   }
 
@@ -209,10 +280,12 @@ final class Candidate implements Candidacy, RecipeLoop.Recipe {
     call(() -> {
       if (isNotifiedElected) {
         isNotifiedElected = false;
-        listenerStatus.onWorking();
         listener.onRevoked(reason);
       }
     });
+    if (listener instanceof Worker worker) {
+      calls = calls.thenCompose(notified -> worker.returned());
+    }
   }
 
   /** Called on the application's thread. Blocks for the release, unless it follows a hand-over. */
@@ -220,31 +293,43 @@ final class Candidate implements Candidacy, RecipeLoop.Recipe {
     if (handOverTimeout.isZero()) {
       held.close();
     }
-    loop.post(() -> stepDown(held));
+    loop.post(() -> stepDown(held, LossReason.CLOSED));
   }
 
-  private void stepDown(QueueLeadership held) {
+  private void stepDown(QueueLeadership held, LossReason reason) {
     if (held != leadership) {
       return;
     }
-    revoke(LossReason.CLOSED);
+    if (!(listener instanceof Worker)) {
+      held.depart();
+    }
+    revoke(reason);
     CompletableFuture<Void> returned = calls;
     if (handOverTimeout.isZero()) {
       held.abandon(); // if it was won during close
     } else {
-      handedOver =
-          limited(returned)
-              .thenCompose(due -> limited(CompletableFuture.allOf(held.closeAsync(), returned)));
+      handedOver = limited(returned).thenCompose(due -> release(held, returned));
     }
     loop.await(CompletableFuture.allOf(handedOver, returned), over -> {}, loop::retry);
   }
 
-  /** Completes with {@code wait}, or after the hand-over timeout. */
+  private CompletableFuture<Void> release(QueueLeadership held, CompletableFuture<Void> returned) {
+    if (!returned.isDone()) {
+      warnOfOverlap(held);
+    }
+    return limited(CompletableFuture.allOf(held.closeAsync(), returned));
+  }
+
+  private void warnOfOverlap(QueueLeadership held) {
+    if (held.acquisition().isHeld()) {
+      log.warn(
+          "a leader's handler has not returned, and may overlap with the next leader election={}",
+          MessageText.quoted(name));
+    }
+  }
+
   private CompletableFuture<Void> limited(CompletableFuture<Void> wait) {
-    CompletableFuture<Void> over = new CompletableFuture<>();
-    Ticker.Timer timeout = context.ticker().schedule(handOverTimeout, () -> over.complete(null));
-    var _ = wait.whenComplete((done, failure) -> over.complete(null));
-    return over.thenRun(timeout::cancel);
+    return Deadline.after(handOverTimeout, context.ticker()).limit(wait);
   }
 
   private void call(Runnable call) {
@@ -272,17 +357,19 @@ final class Candidate implements Candidacy, RecipeLoop.Recipe {
     if (!(cause instanceof HoldLostException || cause instanceof StoreClosedException)) {
       onRejected(cause);
     }
-    leave();
+    leave(LossReason.CLOSED);
   }
 
-  private void leave() {
+  private void leave(LossReason reason) {
     QueueLeadership held = leadership;
     if (held != null) {
-      stepDown(held);
+      stepDown(held, reason);
     } else if (place != null) {
       new QueueLeadership(name, place, this).abandon();
     }
     loop.end();
+    cancelRecovery();
+    failing.close();
     // A listener that outlasts the hand-over has had its time.
     CompletableFuture<Void> last =
         handOverTimeout.isZero() ? calls : handedOver.isDone() ? limited(calls) : handedOver;
@@ -292,7 +379,7 @@ final class Candidate implements Candidacy, RecipeLoop.Recipe {
   @Override
   public Optional<Leadership> leadership() {
     QueueLeadership current = leadership;
-    return current != null && !isClosed && !current.hasResigned() && current.isHeld()
+    return current != null && !isClosed && current.isHeld()
         ? Optional.of(current)
         : Optional.empty();
   }
@@ -300,7 +387,7 @@ final class Candidate implements Candidacy, RecipeLoop.Recipe {
   @Override
   public CompletableFuture<Void> withdraw() {
     beginLeaving();
-    return isInsideListener()
+    return caller == Thread.currentThread()
         ? CompletableFuture.completedFuture(null)
         : left.thenRunAsync(() -> {}, listeners);
   }
@@ -309,18 +396,60 @@ final class Candidate implements Candidacy, RecipeLoop.Recipe {
   public void close() {
     beginLeaving();
     // A store without threads has done by now what it can do before this call returns.
-    if (!handOverTimeout.isZero() && !isInsideListener() && !context.async().isInline()) {
-      try {
-        left.get();
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-      } catch (ExecutionException e) {
-        throw new AssertionError("leaving never fails", e);
-      }
+    if (!context.async().isInline()) {
+      awaitHandOver(left, this);
     }
   }
 
+  /**
+   * Waits until {@code work} is {@code over}, unless it waits for this thread, and releases the
+   * leadership. In real time, because the store's clock may be manual or closed. If this returns
+   * early, the hand-over continues.
+   */
+  void awaitHandOver(CompletableFuture<Void> over, OpenWork.Work work) {
+    Deadline deadline = Deadline.inRealTime(handOverTimeout);
+    while (!over.isDone() && !deadline.isOver()) {
+      if (work.waitsFor(Set.of(Thread.currentThread()))) {
+        return;
+      }
+      try {
+        over.get(Math.min(deadline.leftNanos(), RECHECK_NANOS), TimeUnit.NANOSECONDS);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        return;
+      } catch (ExecutionException | TimeoutException e) {
+        // The condition of the loop decides.
+      }
+    }
+    QueueLeadership held = lastWon;
+    if (held != null) {
+      if (!over.isDone()) {
+        warnOfOverlap(held);
+      }
+      held.close();
+    }
+  }
+
+  /** Completes when it has left the election for good. */
+  CompletableFuture<Void> left() {
+    return left;
+  }
+
+  @Override
+  public Collection<Thread> threads() {
+    return Stream.ofNullable(caller).toList();
+  }
+
+  @Override
+  public void stop() {
+    beginLeaving(LossReason.STORE_CLOSED);
+  }
+
   private void beginLeaving() {
+    beginLeaving(LossReason.CLOSED);
+  }
+
+  private void beginLeaving(LossReason reason) {
     isClosed = true;
     QueueLeadership held = leadership;
     if (held != null && handOverTimeout.isZero()) {
@@ -330,10 +459,6 @@ final class Candidate implements Candidacy, RecipeLoop.Recipe {
     if (waiting != null) { // at once, or it could still win when the caller closes the leader next
       waiting.abandon(new HoldLostException(LossReason.CLOSED));
     }
-    loop.post(this::leave);
-  }
-
-  private boolean isInsideListener() {
-    return caller == Thread.currentThread();
+    loop.post(() -> leave(reason));
   }
 }

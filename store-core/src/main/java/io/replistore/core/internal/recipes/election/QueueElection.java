@@ -21,6 +21,7 @@ import io.replistore.api.view.ViewListener;
 import io.replistore.api.view.ViewSnapshot;
 import io.replistore.api.view.ViewUpdate;
 import io.replistore.core.internal.recipes.runtime.ManagedWork;
+import io.replistore.core.internal.recipes.runtime.OpenWork;
 import io.replistore.core.internal.recipes.session.RecipeKeys;
 import io.replistore.core.internal.recipes.session.SessionSource;
 import java.util.Comparator;
@@ -49,6 +50,9 @@ public record QueueElection(String name, SessionSource sessions, RecipeKeys keys
     sessions.checkUsable();
     Candidate candidate = new Candidate(name, sessions, keys, value, listener, chosen);
     candidate.start();
+    if (!(listener instanceof OpenWork.PartOfJob)) {
+      sessions.registry().work().add(name, candidate, candidate.left());
+    }
     return candidate;
   }
 
@@ -56,12 +60,10 @@ public record QueueElection(String name, SessionSource sessions, RecipeKeys keys
   public LeaderWorker worker(LeaderHandler handler, UnaryOperator<ElectionOptions> options) {
     Objects.requireNonNull(handler, "handler");
     ElectionOptions chosen =
-        Objects.requireNonNull(options.apply(StoreLeaderWorker.DEFAULT), "options");
+        Objects.requireNonNull(options.apply(ElectionOptions.DEFAULT), "options");
     sessions.checkPermitted("worker");
     sessions.checkUsable();
-    return ManagedWork.start(
-            () -> StoreLeaderWorker.start(this, handler, chosen.handOverTimeout())::close)
-        ::close;
+    return ManagedWork.start(() -> StoreLeaderWorker.start(this, handler, chosen)::close)::close;
   }
 
   @Override

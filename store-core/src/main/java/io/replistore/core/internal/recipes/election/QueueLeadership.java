@@ -14,16 +14,30 @@ import io.replistore.core.internal.recipes.lock.LockHandle;
 final class QueueLeadership extends LockHandle implements Leadership {
   private final Candidate candidate;
   private volatile boolean hasResigned;
+  private volatile boolean isDeparting;
 
   QueueLeadership(String name, Acquisition acquisition, Candidate candidate) {
     super(name, acquisition);
     this.candidate = candidate;
   }
 
+  /**
+   * Makes {@link #isHeld} false, although the guard holds until the release. Applications stop a
+   * thread that polls it, and wait for that thread in {@code onRevoked}.
+   */
+  void depart() {
+    isDeparting = true;
+  }
+
+  @Override
+  public boolean isHeld() {
+    return !isDeparting && super.isHeld();
+  }
+
   @Override
   public void proclaim(Bytes value) {
     Op change = Op.put(acquisition().key(), value, o -> o.lease(acquisition().session().lease()));
-    if (!isHeld()) {
+    if (!super.isHeld()) {
       throw lost(reason());
     }
     try {
@@ -52,10 +66,10 @@ final class QueueLeadership extends LockHandle implements Leadership {
   @Override
   public void resign() {
     hasResigned = true;
+    depart();
     candidate.resign(this);
   }
 
-  /** It may still be held, for a hand-over. */
   boolean hasResigned() {
     return hasResigned;
   }

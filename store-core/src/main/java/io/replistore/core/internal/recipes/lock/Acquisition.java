@@ -182,7 +182,7 @@ public final class Acquisition implements SessionLease.Dependent, Waiters.Waiter
     return state.get() == State.ENDED;
   }
 
-  boolean isHeld() {
+  public boolean isHeld() {
     return state.get() == State.HELD
         && session.sessionLease().isAlive()
         && state.get() == State.HELD;

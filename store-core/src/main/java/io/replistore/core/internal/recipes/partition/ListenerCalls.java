@@ -11,9 +11,11 @@ import io.replistore.core.internal.recipes.session.SessionRegistry;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -47,7 +49,7 @@ final class ListenerCalls {
   /** The last call of each partition that has one outstanding. */
   private final Map<Integer, CompletableFuture<Void>> last = new ConcurrentHashMap<>();
 
-  private final ThreadLocal<Boolean> isCalling = ThreadLocal.withInitial(() -> false);
+  private final Set<Thread> callers = ConcurrentHashMap.newKeySet();
 
   @GuardedBy("this")
   private final Queue<Call> assignments = new ArrayDeque<>();
@@ -172,16 +174,22 @@ final class ListenerCalls {
   }
 
   private void run(int partition, Consumer<PartitionListener> call) {
-    boolean wasCalling = isInsideListener();
-    isCalling.set(true);
+    boolean isOutermost = callers.add(Thread.currentThread());
     ListenerCall.run(
         "the listener of group " + group + (partition < 0 ? "" : ", partition " + partition + ","),
         () -> call.accept(listener));
-    isCalling.set(wasCalling);
+    if (isOutermost) {
+      callers.remove(Thread.currentThread());
+    }
   }
 
   boolean isInsideListener() {
-    return isCalling.get();
+    return callers.contains(Thread.currentThread());
+  }
+
+  /** The threads that are in a call. */
+  List<Thread> threads() {
+    return List.copyOf(callers);
   }
 
   /** Completes when the calls that were added so far have returned. */

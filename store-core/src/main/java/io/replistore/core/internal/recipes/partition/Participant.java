@@ -17,8 +17,10 @@ import io.replistore.api.view.ViewListener;
 import io.replistore.api.view.ViewSnapshot;
 import io.replistore.api.view.ViewUpdate;
 import io.replistore.core.internal.common.threads.Tasks;
+import io.replistore.core.internal.common.time.Deadline;
 import io.replistore.core.internal.common.util.Futures;
 import io.replistore.core.internal.recipes.runtime.BlockedRecipes;
+import io.replistore.core.internal.recipes.runtime.OpenWork;
 import io.replistore.core.internal.recipes.runtime.RecipeStore;
 import io.replistore.core.internal.recipes.runtime.RequestFailures;
 import io.replistore.core.internal.recipes.session.BoundSession;
@@ -26,7 +28,7 @@ import io.replistore.core.internal.recipes.session.RecipeLoop;
 import io.replistore.core.internal.recipes.session.RecoveryListener;
 import io.replistore.core.internal.recipes.session.SessionLease;
 import io.replistore.core.internal.recipes.session.SessionSource;
-import io.replistore.core.time.Ticker;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -40,7 +42,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>All state is confined to {@link #loop}.
  */
-final class Participant implements Participation, RecipeLoop.Recipe, SessionLease.Dependent {
+final class Participant
+    implements Participation, RecipeLoop.Recipe, SessionLease.Dependent, OpenWork.Work {
   /** The key of the listener calls that concern no partition. */
   private static final int NO_PARTITION = -1;
 
@@ -50,6 +53,10 @@ final class Participant implements Participation, RecipeLoop.Recipe, SessionLeas
   private final Identity identity;
   private final RecipeLoop loop;
   private final CompletableFuture<Void> left = new CompletableFuture<>();
+
+  /** Precedes the release, which an outage delays, and which the end of the session includes. */
+  private final CompletableFuture<Void> stopped = new CompletableFuture<>();
+
   private volatile boolean isWithdrawing;
   private volatile @Nullable Seat seat;
   private LiveView view;
@@ -88,8 +95,7 @@ final class Participant implements Participation, RecipeLoop.Recipe, SessionLeas
     group = new GroupState(keys);
     view = sessions.store().watch().view(keys.all(), OwnView.OPTIONS);
     status.replaceRejected(
-        List.of(sessions.store(), keys.all(), value, listener.getClass(), options),
-        this::beginLeaving);
+        List.of(sessions.store(), keys.all(), value, listener.getClass(), options), this::stop);
   }
 
   void start() {
@@ -128,7 +134,12 @@ final class Participant implements Participation, RecipeLoop.Recipe, SessionLeas
       return;
     }
     Optional<StoreException> denial = view.failure().filter(e -> !RequestFailures.isRetryable(e));
+    // Read first: only then has the seat revoked its partitions, or will take no further one.
+    boolean isLeaving = isWithdrawing;
     Seat current = follow();
+    if (isLeaving && current != null && current.hasEndedAll()) {
+      stopped.complete(null);
+    }
     if (current == null && isWithdrawing) {
       end();
     } else if (denial.isPresent() && isWithdrawing) {
@@ -294,14 +305,23 @@ final class Participant implements Participation, RecipeLoop.Recipe, SessionLeas
     loop.end();
     context.calls().close();
     view.close();
-    CompletableFuture<Void> returned = context.calls().returned();
-    Ticker.Timer timeout =
-        sessions.context().ticker().schedule(context.handOverTimeout(), () -> left.complete(null));
     var _ =
-        returned.thenRun(() -> {
-          timeout.cancel();
-          left.complete(null);
-        });
+        Deadline.after(context.handOverTimeout(), sessions.context().ticker())
+            .limit(context.calls().returned())
+            .thenRun(() -> {
+              stopped.complete(null);
+              left.complete(null);
+            });
+  }
+
+  /** Completes when it has withdrawn, and the listener works on no partition. */
+  CompletableFuture<Void> stopped() {
+    return stopped;
+  }
+
+  @Override
+  public Collection<Thread> threads() {
+    return context.calls().threads();
   }
 
   @Override
@@ -329,19 +349,20 @@ final class Participant implements Participation, RecipeLoop.Recipe, SessionLeas
 
   @Override
   public CompletableFuture<Void> withdraw() {
-    beginLeaving();
+    stop();
     return left.thenRunAsync(
         () -> {}, task -> Tasks.executeOrRun(sessions.context().listeners(), task));
   }
 
-  private void beginLeaving() {
+  @Override
+  public void stop() {
     isWithdrawing = true;
     loop.signal();
   }
 
   @Override
   public void close() {
-    beginLeaving();
+    stop();
     if (!context.calls().isInsideListener()) {
       try {
         left.get();

@@ -144,6 +144,11 @@ final class Seat {
     }
   }
 
+  /** Whether the listener works on no partition, even if their release is outstanding. */
+  boolean hasEndedAll() {
+    return owned.values().stream().allMatch(Ownership::isEnded);
+  }
+
   /** Whether no partition is still starting, which time alone can change. */
   boolean hasStartedAll() {
     return owned.values().stream().allMatch(Ownership::hasStarted);

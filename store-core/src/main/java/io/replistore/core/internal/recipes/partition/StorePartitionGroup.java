@@ -17,6 +17,7 @@ import io.replistore.api.view.LiveView;
 import io.replistore.api.view.ViewListener;
 import io.replistore.api.view.ViewSnapshot;
 import io.replistore.api.view.ViewUpdate;
+import io.replistore.core.internal.recipes.runtime.OpenWork;
 import io.replistore.core.internal.recipes.session.SessionSource;
 import java.util.Collections;
 import java.util.List;
@@ -73,6 +74,9 @@ public final class StorePartitionGroup implements PartitionGroup {
     sessions.checkUsable();
     Participant participant = new Participant(sessions, keys, value, listener, chosen);
     participant.start();
+    if (!(listener instanceof OpenWork.PartOfJob)) {
+      sessions.registry().work().add(name(), participant, participant.stopped());
+    }
     return participant;
   }
 

@@ -13,15 +13,17 @@ import io.replistore.core.internal.common.threads.Tasks;
 import io.replistore.core.internal.common.time.Backoff;
 import io.replistore.core.internal.common.time.Deadline;
 import io.replistore.core.internal.common.util.Futures;
+import io.replistore.core.internal.common.util.Nanos;
 import io.replistore.core.internal.recipes.queue.Waiter.Worker;
 import io.replistore.core.internal.recipes.queue.WorkerPace.Failure;
 import io.replistore.core.internal.recipes.runtime.FailureStreak;
+import io.replistore.core.internal.recipes.runtime.OpenWork;
 import io.replistore.core.internal.recipes.runtime.RequestFailures;
 import io.replistore.core.internal.recipes.runtime.RequestTimeouts;
 import io.replistore.core.internal.recipes.session.BoundSession;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
-import java.util.List;
+import java.util.Collection;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -36,16 +38,13 @@ import org.jspecify.annotations.Nullable;
  * A worker: one {@link Slot} for each concurrent item. Its threads are its own, because handlers
  * may block for longer, and in greater numbers, than the store's listener pools allow.
  */
-final class StoreWorker implements QueueWorker {
+final class StoreWorker implements QueueWorker, OpenWork.Work {
   private static final Log log = Slf4jLog.of(StoreWorker.class);
 
   private static final Duration FOREVER = ChronoUnit.FOREVER.getDuration();
 
   /** After a failure, a slot waits only this long for an item, to report that it works again. */
   private static final Duration RECHECK = Duration.ofSeconds(1);
-
-  /** How long closing waits for the handlers that it has interrupted. */
-  private static final Duration LAST_WAIT = Duration.ofSeconds(2);
 
   private final QueueStorage storage;
   private final QueueHandler handler;
@@ -62,6 +61,9 @@ final class StoreWorker implements QueueWorker {
   private final Set<Slot> slots = ConcurrentHashMap.newKeySet();
 
   private final AtomicBoolean isStopping = new AtomicBoolean();
+
+  /** Completes when it has stopped, and no slot is left. */
+  private final CompletableFuture<Void> drained = new CompletableFuture<>();
 
   /** Whether closing has stopped waiting. */
   private volatile boolean isDrainOver;
@@ -85,6 +87,7 @@ final class StoreWorker implements QueueWorker {
     for (int i = 0; i < options.concurrency(); i++) {
       worker.addSlot(false);
     }
+    storage.sessions().registry().work().add(storage.printableName(), worker, worker.drained);
     return worker;
   }
 
@@ -93,7 +96,7 @@ final class StoreWorker implements QueueWorker {
   }
 
   /** Takes no further item. Returns false if that was already so. */
-  private boolean stop() {
+  private boolean stopOnce() {
     if (!isStopping.compareAndSet(false, true)) {
       return false;
     }
@@ -102,7 +105,36 @@ final class StoreWorker implements QueueWorker {
     health.close();
     slots.forEach(slot -> slot.wakeUp.release());
     threads.shutdown();
+    if (slots.isEmpty()) {
+      drained.complete(null);
+    }
     return true;
+  }
+
+  @Override
+  public void stop() {
+    stopOnce();
+  }
+
+  @Override
+  public Collection<Thread> threads() {
+    return threads.threads();
+  }
+
+  @Override
+  public Duration drainTimeout() {
+    return options.drainTimeout();
+  }
+
+  @Override
+  public void interrupt() {
+    isDrainOver = true;
+    slots.forEach(Slot::onDrainTimeout);
+  }
+
+  @Override
+  public void abandon() {
+    slots.forEach(Slot::abandon);
   }
 
   @Override
@@ -111,11 +143,10 @@ final class StoreWorker implements QueueWorker {
     if (threads.isInside() || awaitSlots(options.drainTimeout())) {
       return;
     }
-    isDrainOver = true;
-    slots.forEach(Slot::onDrainTimeout);
+    interrupt();
     boolean isInterrupted = Thread.interrupted();
-    if (!awaitSlots(LAST_WAIT)) {
-      slots.forEach(Slot::abandon);
+    if (!awaitSlots(OpenWork.LAST_WAIT)) {
+      abandon();
     }
     if (isInterrupted) {
       Thread.currentThread().interrupt();
@@ -124,11 +155,8 @@ final class StoreWorker implements QueueWorker {
 
   /** In real time, because the store's clock may be manual or closed. */
   private boolean awaitSlots(Duration timeout) {
-    Deadline deadline = Deadline.inRealTime(timeout);
     try {
-      for (Slot slot : List.copyOf(slots)) {
-        slot.ended.get(deadline.leftNanos(), TimeUnit.NANOSECONDS);
-      }
+      drained.get(Nanos.of(timeout), TimeUnit.NANOSECONDS);
       return true;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -259,7 +287,7 @@ final class StoreWorker implements QueueWorker {
       }
       StoreException failure = RequestFailures.asStoreException(cause);
       if (RequestFailures.isFinal(cause) || hasLostOwnSession()) {
-        if (stop() && !(failure instanceof StoreClosedException)) {
+        if (stopOnce() && !(failure instanceof StoreClosedException)) {
           log.warn(
               "queue '{}': the worker has stopped: {}",
               storage.printableName(),
@@ -328,6 +356,7 @@ final class StoreWorker implements QueueWorker {
     private void end() {
       if (slots.remove(this) && slots.isEmpty() && isStopping.get()) {
         var _ = Futures.of(() -> storage.store().async().txn(storage.keys().cleanUp()));
+        drained.complete(null);
       }
       ended.complete(true);
     }

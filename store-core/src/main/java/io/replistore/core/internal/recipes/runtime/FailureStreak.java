@@ -48,13 +48,6 @@ public final class FailureStreak {
     return new Backoff(Collections.min(List.of(backoffMin, max)), max);
   }
 
-  /** For health: the listener of an election has thrown, which does not end the leadership. */
-  public static String ofElectedListener(Throwable failure) {
-    return "its listener threw when it was elected, so its work may not have started; release the"
-        + " leadership, or restart the instance: "
-        + StoreException.describe(failure);
-  }
-
   public void onFailure(Throwable failure) {
     count = Math.min(count + 1, FAILURES_MAX);
     cause = MessageText.line(StoreException.describe(failure), CAUSE_CHARS_MAX);

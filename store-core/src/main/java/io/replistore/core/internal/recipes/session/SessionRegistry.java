@@ -14,6 +14,7 @@ import io.replistore.api.lease.LeaseId;
 import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.time.Pauses;
 import io.replistore.core.internal.recipes.runtime.BlockedRecipes;
+import io.replistore.core.internal.recipes.runtime.OpenWork;
 import io.replistore.core.internal.recipes.runtime.RecipeContext;
 import io.replistore.core.internal.recipes.runtime.RecipeStore;
 import io.replistore.core.internal.recipes.runtime.RequestFailures;
@@ -44,6 +45,7 @@ public final class SessionRegistry implements AutoCloseable {
   private volatile long openedRevision;
   private final GracePeriod gracePeriod;
   private final Pauses pauses;
+  private final OpenWork work;
   private final Set<SessionLease> kept = ConcurrentHashMap.newKeySet();
   private final Map<Class<?>, Object> common = new ConcurrentHashMap<>();
   private final CompletableFuture<Void> whenClosed = new CompletableFuture<>();
@@ -73,6 +75,7 @@ public final class SessionRegistry implements AutoCloseable {
     this.revocations = new Revocations(context, journal);
     this.gracePeriod = new GracePeriod(store);
     this.pauses = new Pauses(context.ticker());
+    this.work = new OpenWork(context.async().isInline());
   }
 
   static Duration limited(Duration ttl, StoreLimits limits) {
@@ -103,6 +106,11 @@ public final class SessionRegistry implements AutoCloseable {
   /** Pauses that end early when the store closes. */
   public Pauses pauses() {
     return pauses;
+  }
+
+  /** What the store drains before it closes the sessions. */
+  public OpenWork work() {
+    return work;
   }
 
   SessionJournal journal() {

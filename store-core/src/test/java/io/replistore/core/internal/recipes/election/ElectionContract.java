@@ -16,7 +16,6 @@ import io.replistore.api.coordination.LossReason;
 import io.replistore.api.coordination.Session;
 import io.replistore.api.error.HoldLostException;
 import io.replistore.core.internal.recipes.RecipeContract;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -57,7 +56,6 @@ public abstract class ElectionContract extends RecipeContract {
     first.close();
     first.close();
 
-    // Without a hand-over, the two listeners are called in either order.
     eventually(() -> b.leads() && !a.leads());
     assertLost(a.leadership());
     assertThat(a.calls()).containsExactly("elected", "revoked CLOSED");
@@ -178,8 +176,13 @@ public abstract class ElectionContract extends RecipeContract {
     assertThat(reported.stream().flatMap(Optional::stream).map(Leader::token)).isSorted();
   }
 
+  /** A thread that polls {@code isHeld} stops, and its last guarded write succeeds. */
+  private boolean isHandingOver() {
+    return !a.leadership().isHeld() && canWrite(a.leadership()) && !b.leads();
+  }
+
   /** Joins as the leader, with {@code finish} as the end of its work. */
-  private Candidacy leadUntil(Runnable finish, Duration handOverTimeout) {
+  private Candidacy leadUntil(Runnable finish) {
     CandidateListener finishing =
         new CandidateListener() {
           @Override
@@ -193,15 +196,15 @@ public abstract class ElectionContract extends RecipeContract {
             a.onRevoked(reason);
           }
         };
-    Candidacy first = election().join("a", finishing, o -> o.handOverTimeout(handOverTimeout));
+    Candidacy first = election().join("a", finishing);
     eventually(a::leads);
     return first;
   }
 
   @Test
-  void withdraw_withAHandOver_leadsUntilOnRevokedHasReturned() {
+  void withdraw_leadsUntilOnRevokedHasReturned_S14_5() {
     List<Boolean> writes = new CopyOnWriteArrayList<>();
-    Candidacy first = leadUntil(() -> writes.add(canWrite(a.leadership()) && !b.leads()), LONG);
+    Candidacy first = leadUntil(() -> writes.add(isHandingOver()));
     Candidacy second = join(election(), "b", b, 2);
 
     CompletableFuture<Void> left = first.withdraw();
@@ -216,9 +219,9 @@ public abstract class ElectionContract extends RecipeContract {
   }
 
   @Test
-  void resign_withAHandOver_leadsUntilOnRevokedHasReturnedAndRejoins() {
+  void resign_leadsUntilOnRevokedHasReturnedAndRejoins() {
     List<Boolean> writes = new CopyOnWriteArrayList<>();
-    Candidacy first = leadUntil(() -> writes.add(canWrite(a.leadership()) && !b.leads()), LONG);
+    Candidacy first = leadUntil(() -> writes.add(isHandingOver()));
     Candidacy second = join(election(), "b", b, 2);
 
     a.leadership().resign();

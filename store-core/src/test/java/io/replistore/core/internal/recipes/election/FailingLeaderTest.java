@@ -53,27 +53,35 @@ class FailingLeaderTest {
   }
 
   @Test
-  void listener_throwsWhenElected_keepsLeadingWithAWarning() {
-    Candidacy candidacy =
-        election.join(
-            "a",
-            new CandidateListener() {
-              @Override
-              public void onElected(Leadership leadership) {
-                if (terms.incrementAndGet() == 1) {
-                  throw new IllegalStateException("the broker is not reachable");
-                }
-              }
+  void listener_throwsWhenElected_passesTheLeadershipOn_andShowsInHealthUntilItWorks_S14_5() {
+    AtomicInteger revocations = new AtomicInteger();
+    election.join(
+        "a",
+        new CandidateListener() {
+          @Override
+          public void onElected(Leadership leadership) {
+            if (terms.incrementAndGet() <= 3) {
+              throw new IllegalStateException("the broker is not reachable");
+            }
+          }
 
-              @Override
-              public void onRevoked(LossReason reason) {}
-            });
+          @Override
+          public void onRevoked(LossReason reason) {
+            revocations.incrementAndGet();
+          }
+        });
 
+    assertThat(election.leader()).isEmpty();
+    assertThat(store.status().alarms()).isEmpty();
+    advanceUntil(() -> terms.get() == 4);
+    assertThat(Duration.ofNanos(clock.nanos())).isGreaterThanOrEqualTo(Duration.ofSeconds(7));
+    assertThat(revocations).hasValue(3);
     assertThat(store.status().alarms()).containsExactly(Alarm.RECIPE_BLOCKED);
     assertThat(problems()).contains("\"e\"", "the broker is not reachable");
-    candidacy.leadership().orElseThrow().resign();
-    assertThat(terms).hasValue(2);
-    assertThat(store.status().alarms()).isEmpty();
+
+    clock.advance(Duration.ofMinutes(1));
+    assertThat(problems()).isEmpty();
+    assertThat(election.leader()).isPresent();
   }
 
   @Test

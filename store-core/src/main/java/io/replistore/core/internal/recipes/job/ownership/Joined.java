@@ -3,10 +3,11 @@ package io.replistore.core.internal.recipes.job.ownership;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.api.internal.Log;
 import io.replistore.core.internal.common.log.Slf4jLog;
+import io.replistore.core.internal.recipes.runtime.OpenWork;
 import java.util.concurrent.CompletableFuture;
 
 /** This instance in one election or group, from joining it to leaving it. Thread-safe. */
-abstract sealed class Joined permits JoinedElection, JoinedGroup {
+abstract sealed class Joined implements OpenWork.PartOfJob permits JoinedElection, JoinedGroup {
   private static final Log log = Slf4jLog.of(Joined.class);
 
   final Ownership ownership;

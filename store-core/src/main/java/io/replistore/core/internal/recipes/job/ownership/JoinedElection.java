@@ -13,7 +13,6 @@ import io.replistore.api.error.UnavailableException;
 import io.replistore.api.internal.Log;
 import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.recipes.runtime.BlockedRecipes;
-import io.replistore.core.internal.recipes.runtime.FailureStreak;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -34,7 +33,7 @@ final class JoinedElection extends Joined implements CandidateListener {
   /** Completes when the listener has returned from the end of the latest leadership. */
   private volatile CompletableFuture<Void> term = CompletableFuture.completedFuture(null);
 
-  private volatile @Nullable DepartingLeadership won;
+  private volatile @Nullable Leadership won;
   private volatile @Nullable Thread publisher;
   private volatile boolean needsOperator;
   private volatile boolean hasOtherLeader;
@@ -61,8 +60,7 @@ final class JoinedElection extends Joined implements CandidateListener {
     try {
       Subscription observation = election.observe(this::onLeader);
       var _ = runs.drained().thenRun(observation::close);
-      candidacy.complete(
-          election.join(self, this, o -> o.handOverTimeout(JobShutdown.STOP_TIMEOUT)));
+      candidacy.complete(election.join(self, this));
     } catch (RuntimeException e) {
       candidacy.completeExceptionally(e);
       throw e;
@@ -107,8 +105,7 @@ final class JoinedElection extends Joined implements CandidateListener {
   }
 
   @Override
-  public void onElected(Leadership granted) {
-    DepartingLeadership leadership = new DepartingLeadership(granted);
+  public void onElected(Leadership leadership) {
     // In this order, so that a call waits or runs once isLeader is true.
     hasOtherLeader = false;
     needsOperator = false;
@@ -125,13 +122,15 @@ final class JoinedElection extends Joined implements CandidateListener {
       listener.onGranted(election.name(), leadership);
     } catch (RuntimeException | Error e) {
       log.warn("a leadership listener failed {}", ownership.scope(), e);
-      listenerStatus.onBlocked(FailureStreak.ofElectedListener(e));
+      listenerStatus.onBlocked(
+          "its listener threw when it was elected, so its work may not have started; release the"
+              + " leadership, or restart the instance: "
+              + StoreException.describe(e));
     }
   }
 
   @Override
   public void onRevoked(LossReason reason) {
-    Optional.ofNullable(won).ifPresent(DepartingLeadership::depart);
     // The leadership itself reports no loss if the application resigns.
     Optional.ofNullable(won).ifPresent(ended -> runs.onLost(new Hold(0, ended), reason));
     try {

@@ -15,6 +15,7 @@ import io.replistore.api.internal.job.LocalJobs;
 import io.replistore.api.kv.Compare;
 import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.threads.DaemonPool;
+import io.replistore.core.internal.common.time.Deadline;
 import io.replistore.core.internal.recipes.job.ownership.FencedRun;
 import io.replistore.core.internal.recipes.job.ownership.JobHost;
 import io.replistore.core.internal.recipes.job.ownership.JobRegistry;
@@ -32,9 +33,13 @@ import io.replistore.core.internal.recipes.job.schedule.JobStore;
 import io.replistore.core.internal.recipes.job.schedule.LoggingExecutor;
 import io.replistore.core.internal.recipes.job.schedule.Ticks;
 import io.replistore.core.internal.recipes.runtime.BlockedRecipes;
+import io.replistore.core.internal.recipes.runtime.OpenWork;
 import io.replistore.core.internal.recipes.session.BoundSession;
+import io.replistore.core.time.Ticker;
 import java.lang.reflect.UndeclaredThrowableException;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -43,7 +48,7 @@ import java.util.function.Function;
 /**
  * One scheduled job with an election or a partition group of its own, from its start to its end.
  */
-final class PlainJob implements ScheduledJob {
+final class PlainJob implements ScheduledJob, OpenWork.Work {
   private static final Log log = Slf4jLog.of(PlainJob.class);
 
   private final PlainJobs.Instance instance;
@@ -138,6 +143,7 @@ final class PlainJob implements ScheduledJob {
       runner.start();
       registry.start();
       ownership.join();
+      instance.sessions().registry().work().add(name, this, ended);
       var _ = scheduleFailure.thenAcceptAsync(this::onScheduleFailure, instance.host()::offload);
       if (instance.sessions() instanceof BoundSession own) {
         sessionLoss = own.sessionLease().loss().add(reason -> abort());
@@ -174,7 +180,27 @@ final class PlainJob implements ScheduledJob {
     left.complete(null);
   }
 
-  private boolean stop() {
+  @Override
+  public void stop() {
+    stopOnce();
+  }
+
+  @Override
+  public Collection<Thread> threads() {
+    return thread.threads();
+  }
+
+  @Override
+  public Duration drainTimeout() {
+    return options.drainTimeout();
+  }
+
+  @Override
+  public void interrupt() {
+    ownership.evictRuns("the job was closed");
+  }
+
+  private boolean stopOnce() {
     if (!isStopping.compareAndSet(false, true)) {
       return false;
     }
@@ -189,20 +215,21 @@ final class PlainJob implements ScheduledJob {
     ownership.close();
     instance.store().undeclare(id);
     thread.shutdown();
-    return onEnded.apply(this);
+    Ticker ticker = instance.host().threads().ticker();
+    return Deadline.after(InstanceStates.STOP_WAIT, ticker).limit(onEnded.apply(this));
   }
 
   @Override
   public void close() {
     status.close();
     // Without threads, the stop has done all that it can before this call returns.
-    if (!stop() || ownership.isInsideRun() || instance.host().threads().isInline()) {
+    if (!stopOnce() || ownership.isInsideRun() || instance.host().threads().isInline()) {
       return;
     }
     JobShutdown.await(left, options.drainTimeout(), () -> {});
     boolean isInterrupted = Thread.interrupted();
     if (!left.isDone()) {
-      ownership.evictRuns("the job was closed");
+      interrupt();
       JobShutdown.await(
           left,
           JobShutdown.INTERRUPT_TIMEOUT.plus(JobShutdown.RELEASE_WAIT),
