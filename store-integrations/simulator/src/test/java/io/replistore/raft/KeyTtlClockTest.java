@@ -243,6 +243,8 @@ class KeyTtlClockTest {
     assertThatThrownBy(
             () -> store.txn().then(Op.touch(Bytes.utf8("/117"), o -> o.ttl(TTL))).commit())
         .isInstanceOf(KeyNotFoundException.class);
+    assertThatThrownBy(() -> store.kv().touch("/115", o -> o))
+        .isInstanceOf(KeyNotFoundException.class);
     store.kv().touch(Bytes.utf8("/fresh"), o -> o.ttl(TTL));
     assertThat(store.kv().get("/116").exists()).as("the backlog remains").isTrue();
   }
