@@ -23,10 +23,13 @@ import io.replistore.core.internal.store.apply.LogEntry;
 import io.replistore.core.internal.store.storage.memory.InMemoryStorage;
 import io.replistore.core.time.Ticker;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +58,7 @@ final class Node {
 
   // These change only under the lock of the log.
   private final List<LogEntry> missed = new ArrayList<>();
+  private final Queue<CompletableFuture<Boolean>> waiting = new ArrayDeque<>();
   private volatile boolean needsSnapshot;
   private volatile Optional<String> disconnection = Optional.empty();
   private volatile boolean isUp = true;
@@ -66,7 +70,7 @@ final class Node {
       StoreSettings settings,
       AutoCompaction compaction,
       Ticker ticker,
-      CallerThreads threads) {}
+      FailoverDispatcher threads) {}
 
   Node(MemberId id, InMemoryStorage data, LeaseListener leaseListener, Environment environment) {
     this.environment = environment;
@@ -84,7 +88,7 @@ final class Node {
                 environment.threads().ofState(),
                 leaseListener,
                 new StandaloneHost()));
-    cluster = new NodeCluster(this, log, environment.threads()::call);
+    cluster = new NodeCluster(this, log, state.threads()::callListener);
     leases = new NodeLeases(this, log);
   }
 
@@ -99,10 +103,10 @@ final class Node {
 
   private StoreEngine open() {
     StoreSettings settings = environment.settings();
-    CallerThreads threads = environment.threads();
+    FailoverDispatcher threads = environment.threads();
     Replication replication =
         new Replication(
-            proposal -> log.propose(this, proposal), timeout -> barrier(), () -> leases, cluster);
+            proposal -> log.propose(this, proposal), this::barrier, () -> leases, cluster);
     WritePath writes =
         new WritePath(
             state,
@@ -124,11 +128,11 @@ final class Node {
             settings,
             new StoreEngine.Dependencies(
                 replication,
-                proposal -> RemoteResponse.of(withFaults(proposal, writes)),
-                proposal -> RemoteResponse.of(ofRecipe(proposal, writes)),
+                proposal -> send(proposal.timeout(), () -> withFaults(proposal, writes)),
+                proposal -> send(proposal.timeout(), () -> ofRecipe(proposal, writes)),
                 () -> metrics,
-                threads::call,
-                threads::call,
+                threads.callbacks(),
+                state.threads()::dispatch,
                 closer::run,
                 () -> false));
     opened.onOpened();
@@ -152,15 +156,50 @@ final class Node {
   }
 
   /** A follower that reaches the leader has applied every committed entry. */
-  private CompletableFuture<Void> barrier() {
-    return atLeader(() -> CompletableFuture.completedFuture(null));
+  private CompletableFuture<Void> barrier(Duration timeout) {
+    return atLeader(timeout, () -> CompletableFuture.completedFuture(null));
   }
 
   /** Sends {@code request} to the leader, or fails as a member does without one. */
-  <T> CompletableFuture<T> atLeader(Supplier<CompletableFuture<T>> request) {
-    StoreException rejection = log.rejectionOf(this);
-    return RemoteResponse.of(
-        rejection == null ? request.get() : CompletableFuture.failedFuture(rejection));
+  <T> CompletableFuture<T> atLeader(Duration timeout, Supplier<CompletableFuture<T>> request) {
+    return send(
+        timeout,
+        () -> {
+          StoreException rejection = log.rejectionOf(this);
+          return rejection == null ? request.get() : CompletableFuture.failedFuture(rejection);
+        });
+  }
+
+  /** Delays {@code request} until a failover ends, or until {@code timeout}, when it then fails. */
+  private <T> CompletableFuture<T> send(Duration timeout, Supplier<CompletableFuture<T>> request) {
+    FailoverDispatcher threads = environment.threads();
+    CompletableFuture<T> delayed =
+        threads.canWait() ? threads.locked(() -> delay(timeout, request)) : null;
+    return RemoteResponse.of(delayed == null ? request.get() : delayed, threads);
+  }
+
+  private <T> @Nullable CompletableFuture<T> delay(
+      Duration timeout, Supplier<CompletableFuture<T>> request) {
+    if (!awaitsLeader()) {
+      return null;
+    }
+    CompletableFuture<Boolean> due = new CompletableFuture<>();
+    Ticker.Timer timer = environment.ticker().schedule(timeout, () -> due.complete(true));
+    waiting.add(due);
+    return due.thenCompose(_ -> {
+      timer.cancel();
+      return request.get();
+    });
+  }
+
+  private boolean awaitsLeader() {
+    return isUp && disconnection.isEmpty() && environment.threads().isFailingOver();
+  }
+
+  private void endWaits() {
+    while (!waiting.isEmpty() && !awaitsLeader()) {
+      waiting.remove().complete(true);
+    }
   }
 
   Outcome apply(LogEntry entry) {
@@ -210,6 +249,7 @@ final class Node {
 
   void onClusterChanged() {
     cluster.onChanged();
+    endWaits();
   }
 
   void onNewLeader() {
@@ -227,6 +267,7 @@ final class Node {
       isUp = false;
       state.host().onClosed();
       missed.clear();
+      endWaits();
     });
   }
 

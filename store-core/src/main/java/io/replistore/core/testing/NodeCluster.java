@@ -215,7 +215,12 @@ final class NodeCluster implements ClusterState {
     if (node.state().serving().now().failure() != null) {
       return MemberState.STOPPED;
     }
-    return leader().isPresent() ? MemberState.SERVING : MemberState.NO_QUORUM;
+    if (leader().isPresent()) {
+      return MemberState.SERVING;
+    }
+    return log.hasJustLostLeader() && node.disconnection().isEmpty()
+        ? MemberState.FAILOVER
+        : MemberState.NO_QUORUM;
   }
 
   @Override

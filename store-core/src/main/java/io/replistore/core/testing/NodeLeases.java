@@ -26,12 +26,12 @@ final class NodeLeases implements LeaseAuthority, LocalRenewals {
 
   @Override
   public CompletableFuture<Lease> keepAlive(LeaseId id, Duration timeout) {
-    return node.atLeader(() -> log.leases().keepAlive(id, timeout));
+    return node.atLeader(timeout, () -> log.leases().keepAlive(id, timeout));
   }
 
   @Override
   public CompletableFuture<LeaseStatus> timeToLive(LeaseId id, Duration timeout) {
-    return node.atLeader(() -> log.leases().timeToLive(id, timeout));
+    return node.atLeader(timeout, () -> log.leases().timeToLive(id, timeout));
   }
 
   @Override

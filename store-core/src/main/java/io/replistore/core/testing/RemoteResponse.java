@@ -1,5 +1,6 @@
 package io.replistore.core.testing;
 
+import io.replistore.core.internal.common.threads.Dispatcher;
 import io.replistore.core.internal.common.util.Futures;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -11,9 +12,15 @@ import java.util.concurrent.TimeoutException;
  * thread that waits for it; this one and its dependent stages do not.
  */
 final class RemoteResponse<T> extends CompletableFuture<T> {
+  private final Dispatcher dispatcher;
+
+  private RemoteResponse(Dispatcher dispatcher) {
+    this.dispatcher = dispatcher;
+  }
+
   /** Completes as {@code response} does. */
-  static <T> CompletableFuture<T> of(CompletableFuture<T> response) {
-    RemoteResponse<T> remote = new RemoteResponse<>();
+  static <T> CompletableFuture<T> of(CompletableFuture<T> response, Dispatcher dispatcher) {
+    RemoteResponse<T> remote = new RemoteResponse<>(dispatcher);
     var _ =
         response.whenComplete((value, failure) -> {
           if (failure == null) {
@@ -27,12 +34,13 @@ final class RemoteResponse<T> extends CompletableFuture<T> {
 
   @Override
   public <U> CompletableFuture<U> newIncompleteFuture() {
-    return new RemoteResponse<>();
+    return new RemoteResponse<>(dispatcher);
   }
 
   @Override
   public T get() throws InterruptedException, ExecutionException {
     checkInterrupt();
+    dispatcher.beforeWait(this);
     return super.get();
   }
 
@@ -40,7 +48,14 @@ final class RemoteResponse<T> extends CompletableFuture<T> {
   public T get(long timeout, TimeUnit unit)
       throws InterruptedException, ExecutionException, TimeoutException {
     checkInterrupt();
+    dispatcher.beforeWait(this);
     return super.get(timeout, unit);
+  }
+
+  @Override
+  public T join() {
+    dispatcher.beforeWait(this);
+    return super.join();
   }
 
   private static void checkInterrupt() throws InterruptedException {

@@ -14,6 +14,7 @@ import io.replistore.api.kv.Op;
 import io.replistore.api.kv.PutOptions;
 import io.replistore.core.InMemoryOptions;
 import io.replistore.core.internal.common.memory.MemoryBudget;
+import io.replistore.core.internal.common.util.FailedAssertions;
 import io.replistore.core.internal.common.value.Outcome;
 import io.replistore.core.internal.engine.request.LeaseAuthority;
 import io.replistore.core.internal.engine.request.LessorAuthority;
@@ -64,7 +65,8 @@ final class SharedLog implements AutoCloseable {
   /** Written and deleted so that there is history to compact, even if the test writes nothing. */
   private static final Bytes FILLER = Bytes.utf8("/coordination/test-store");
 
-  private final CallerThreads threads = new CallerThreads();
+  private final FailoverDispatcher threads;
+  private final FailedAssertions assertions = FailedAssertions.current();
   private final WriteFaults faults = new WriteFaults();
   private final long history = ThreadLocalRandom.current().nextLong() | 1;
 
@@ -90,6 +92,7 @@ final class SharedLog implements AutoCloseable {
             options.sessionTtl(),
             options.sessionSafetyMargin(),
             MemoryBudget.onHeap(options.memoryBytes()));
+    threads = new FailoverDispatcher(clock);
     Ticker ticker = new SettlingTicker(clock, threads);
     environment = new Node.Environment(this, settings, options.autoCompaction(), ticker, threads);
     lessor =
@@ -149,7 +152,7 @@ final class SharedLog implements AutoCloseable {
     if (!hasQuorum) {
       node.needSnapshot();
     }
-    node.start();
+    assertions.run(node::start);
     change(() -> followers.put(id, node));
     return node;
   }
@@ -211,7 +214,10 @@ final class SharedLog implements AutoCloseable {
 
   /** Why {@code node} knows no leader; empty if it knows one. */
   Optional<String> absence(Node node) {
-    return hasQuorum ? node.disconnection() : Optional.of("the test has called loseQuorum()");
+    return hasQuorum
+        ? node.disconnection()
+        : Optional.of(
+            "the test has called " + (threads.isFailingOver() ? "failover()" : "loseQuorum()"));
   }
 
   boolean isReachedBy(Node node) {
@@ -219,18 +225,33 @@ final class SharedLog implements AutoCloseable {
   }
 
   void loseQuorum() {
+    change(this::depose);
+  }
+
+  void failover(Duration duration) {
     change(() -> {
-      // A real leader writes the replicated clock every second.
-      var _ = commit(leader, CLOCK_ONLY, null);
-      hasQuorum = false;
-      lessor.demote();
+      depose();
+      threads.beginFailover(duration, this::regainQuorum);
     });
+  }
+
+  private void depose() {
+    // A real leader writes the replicated clock every second.
+    var _ = commit(leader, CLOCK_ONLY, null);
+    hasQuorum = false;
+    lessor.demote();
+    threads.endFailover();
+  }
+
+  boolean hasJustLostLeader() {
+    return threads.isWithinGrace();
   }
 
   void regainQuorum() {
     change(() -> {
       if (!hasQuorum && !isClosed) {
         term.incrementAndGet();
+        threads.endFailover();
         hasQuorum = true;
         promote(LEASE_EXTENSION, Lessor.COMMIT_WAIT_MAX);
         running().forEach(Node::onNewLeader);
@@ -300,6 +321,11 @@ final class SharedLog implements AutoCloseable {
   /** The leader, and then the followers by name. */
   List<Node> nodes() {
     return Stream.concat(Stream.of(leader), followers.values().stream()).toList();
+  }
+
+  /** Fails the waiting requests, because the clock will not reach the end of a failover. */
+  void beginClosing() {
+    change(threads::endFailover);
   }
 
   @Override

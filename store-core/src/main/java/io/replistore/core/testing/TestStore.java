@@ -15,8 +15,10 @@ import io.replistore.api.watch.WatchSignal;
 import io.replistore.core.InMemoryOptions;
 import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.util.Closer;
+import io.replistore.core.internal.common.util.FailedAssertions;
 import io.replistore.core.time.ManualTicker;
 import io.replistore.core.time.Ticker;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -42,12 +44,12 @@ import java.util.function.UnaryOperator;
  * are running.
  *
  * <p>The store has no threads. Listeners run on the thread that writes, advances the clock or
- * changes a fault, before that call returns.
+ * changes a fault, before that call returns, unless another thread that uses the store runs them.
  *
- * <p>A request that a member would retry until its timeout fails at once, with the same exception.
- * A call that waits for an event, such as {@code lock(timeout)} or a read with {@code notOlderThan}
- * a later revision, blocks until another thread causes the event or advances the clock; use its
- * asynchronous form in a test with one thread.
+ * <p>Except in a {@link #failover}, a request that a member would retry until its timeout fails at
+ * once, with the same exception. A call that waits for an event, such as {@code lock(timeout)} or a
+ * read with {@code notOlderThan} a later revision, blocks until another thread causes the event or
+ * advances the clock; use its asynchronous form in a test with one thread.
  *
  * <p>A blocking call on an interrupted thread fails too, as on a member: a read throws {@link
  * UnavailableException}, and a write is applied but throws {@link IndeterminateException}.
@@ -55,8 +57,8 @@ import java.util.function.UnaryOperator;
  * <p>A test sees the state in which a cluster settles after a fault, and not the seconds before:
  *
  * <ul>
- *   <li>An instance without a leader reports {@code NO_QUORUM} at once. A member first stays ready
- *       in the state {@code FAILOVER}, and a write that it has sent by then has an unknown outcome.
+ *   <li>An instance in an outage reports {@code NO_QUORUM} at once. A member first stays ready in
+ *       the state {@code FAILOVER}, and a write that it has sent by then has an unknown outcome.
  *   <li>A write that has failed is never applied later. On a member, a write with an unknown
  *       outcome can still commit after the call has thrown.
  *   <li>A connected instance never lags, so its serializable reads, watchers and views are current.
@@ -70,13 +72,14 @@ public final class TestStore implements AutoCloseable {
   private static final Log log = Slf4jLog.of(TestStore.class);
   private static final String FIRST = "a";
 
+  private final FailedAssertions assertions = new FailedAssertions();
   private final ManualTicker clock;
   private final SharedLog shared;
   private final Map<String, TestInstance> instances = new ConcurrentSkipListMap<>();
 
   private TestStore(ManualTicker clock, InMemoryOptions options) {
     this.clock = clock;
-    this.shared = new SharedLog(clock, options);
+    this.shared = assertions.whileOpening(() -> new SharedLog(clock, options));
   }
 
   /** Opens an empty store with the default options of a member. The caller must close it. */
@@ -180,6 +183,24 @@ public final class TestStore implements AutoCloseable {
   }
 
   /**
+   * Leaves the cluster without a leader until the clock has advanced by {@code duration}. Requests
+   * wait for the next leader, and throw {@link NoLeaderException} if their timeout passes first.
+   * {@link #regainQuorum} ends the failover early, and {@link #loseQuorum} turns it into an outage.
+   *
+   * <p>While the thread that has called this method blocks for a response, it advances the clock
+   * itself. Asynchronous requests and other threads wait until the test advances it. A job or
+   * listener that runs inside {@code advance} cannot wait, so its requests fail at once.
+   *
+   * @throws InvalidArgumentException if {@code duration} is not positive
+   */
+  public void failover(Duration duration) {
+    if (!duration.isPositive()) {
+      throw new InvalidArgumentException("duration", duration.toString(), "must be positive");
+    }
+    shared.failover(duration);
+  }
+
+  /**
    * Makes all watchers fall behind a compaction. The instances are disconnected, {@code
    * missedWrites} runs, the history is compacted, and the instances catch up from a snapshot. Each
    * watcher then receives {@link WatchSignal.Compacted} instead of the missed events, and each view
@@ -199,16 +220,20 @@ public final class TestStore implements AutoCloseable {
   /**
    * Closes all instances. Logs a warning if a write or response was to be lost but no write has
    * matched, because the test then has not covered that fault. Closing twice does nothing.
+   *
+   * @throws AssertionError the first one that a listener or a worker's handler has thrown
    */
   @Override
   public void close() {
     Closer closer = new Closer(); // runs in reverse order
     closer.add(shared::close);
     instances.values().forEach(instance -> closer.add(instance::close));
+    closer.add(shared::beginClosing);
     closer.run();
     List<KeyRange> unused = shared.faults().takeUnused();
     if (!unused.isEmpty()) {
       log.warn("a TestStore was closed before a write matched its faults keys={}", unused);
     }
+    assertions.throwFirst();
   }
 }

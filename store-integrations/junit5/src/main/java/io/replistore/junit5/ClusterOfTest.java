@@ -1,5 +1,6 @@
 package io.replistore.junit5;
 
+import io.replistore.core.internal.common.util.FailedAssertions;
 import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestClusterOptions;
 import io.replistore.raft.testing.TestMember;
@@ -7,10 +8,11 @@ import java.util.function.UnaryOperator;
 
 /** The cluster of a test; a separate class, so that the others load without store-raft. */
 final class ClusterOfTest implements TestObject {
+  private final FailedAssertions assertions = new FailedAssertions();
   private final TestCluster cluster;
 
   ClusterOfTest(UnaryOperator<TestClusterOptions> options) {
-    this.cluster = TestCluster.open(options);
+    this.cluster = assertions.whileOpening(() -> TestCluster.open(options));
   }
 
   TestCluster get() {
@@ -35,7 +37,13 @@ final class ClusterOfTest implements TestObject {
   }
 
   @Override
+  public void throwFailedAssertion() {
+    assertions.throwFirst();
+  }
+
+  @Override
   public void close() {
     cluster.close();
+    throwFailedAssertion();
   }
 }

@@ -120,9 +120,19 @@ public final class ReplistoreExtension implements ParameterResolver, AfterEachCa
   @Override
   public void afterEach(ExtensionContext context) {
     List<TestObject> objects = objectsOf(context);
-    boolean hasFailed =
-        context.getExecutionException().filter(ReplistoreExtension::isFailure).isPresent();
-    if (hasFailed && !objects.isEmpty()) {
+    try {
+      objects.forEach(TestObject::throwFailedAssertion);
+    } catch (AssertionError e) {
+      report(context, objects);
+      throw e;
+    }
+    if (context.getExecutionException().filter(ReplistoreExtension::isFailure).isPresent()) {
+      report(context, objects);
+    }
+  }
+
+  private static void report(ExtensionContext context, List<TestObject> objects) {
+    if (!objects.isEmpty()) {
       // In one call, so that the reports of parallel tests do not mix.
       System.err.println(
           context.getDisplayName()

@@ -3,6 +3,8 @@ package io.replistore.junit5;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.core.InMemoryOptions;
 import io.replistore.core.InMemoryStore;
+import io.replistore.core.internal.common.util.FailedAssertions;
+import io.replistore.core.internal.recipes.session.SessionSource;
 import io.replistore.core.testing.TestInstance;
 import io.replistore.core.testing.TestStore;
 import io.replistore.core.time.ManualTicker;
@@ -18,6 +20,7 @@ final class StoreOfTest implements TestObject {
   private final @Nullable ManualTicker clock;
   private final @Nullable TestStore test;
   private final boolean isBean;
+  private final FailedAssertions assertions;
 
   private StoreOfTest(
       ReplicatedStore store,
@@ -28,6 +31,10 @@ final class StoreOfTest implements TestObject {
     this.clock = clock;
     this.test = test;
     this.isBean = isBean;
+    this.assertions =
+        store.coordination() instanceof SessionSource.Provider own
+            ? own.sessions().registry().assertions()
+            : new FailedAssertions();
   }
 
   /** A new in-memory store. */
@@ -115,12 +122,18 @@ final class StoreOfTest implements TestObject {
   }
 
   @Override
+  public void throwFailedAssertion() {
+    assertions.throwFirst();
+  }
+
+  @Override
   public void close() {
     if (isBean) {
       return;
     }
     if (test == null) {
       store.close();
+      throwFailedAssertion();
     } else {
       test.close();
     }

@@ -8,6 +8,9 @@ interface TestObject extends AutoCloseable {
   /** A description of its state, to diagnose a failed test. */
   String report();
 
+  /** Throws the first assertion that has failed in a listener or handler since the last call. */
+  default void throwFailedAssertion() {}
+
   @Override
   void close();
 }

@@ -5,6 +5,7 @@ import io.replistore.api.cluster.Role;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.core.internal.common.memory.MemoryBudget;
+import io.replistore.core.internal.common.util.FailedAssertions;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.io.memory.MemoryDisk;
 import io.replistore.raft.internal.io.transport.inprocess.InProcessNetwork;
@@ -38,6 +39,7 @@ public final class TestCluster implements AutoCloseable {
   /** Longer than the default, so that requests also succeed on a busy machine. */
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(20);
 
+  private final FailedAssertions assertions = FailedAssertions.current();
   private final ClusterDirectory context;
   private final TestClusterOptions options;
   private final InProcessNetwork wires;
@@ -67,7 +69,7 @@ public final class TestCluster implements AutoCloseable {
         options.directory().isPresent()
             ? Optional.empty()
             : Optional.of(new MemoryDisk(context.directory(name), memoryShare() / 4 * 3));
-    return new TestMember(name, configOf(name, others).build(), wires, memory);
+    return new TestMember(name, configOf(name, others).build(), wires, memory, assertions);
   }
 
   /**

@@ -4,6 +4,7 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.StoreStatus;
 import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreClosedException;
+import io.replistore.core.internal.common.util.FailedAssertions;
 import io.replistore.core.internal.store.storage.DurableFiles;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.RaftMember;
@@ -34,6 +35,7 @@ public final class TestMember {
   private final String name;
   private final RaftStoreConfig config;
   private final InProcessNetwork network;
+  private final FailedAssertions assertions;
 
   /** The simulated disk; empty if the member uses a real one. */
   private final Optional<MemoryDisk> memory;
@@ -47,11 +49,16 @@ public final class TestMember {
   private record Running(RaftMember member, PauseGate gate) {}
 
   TestMember(
-      String name, RaftStoreConfig config, InProcessNetwork network, Optional<MemoryDisk> memory) {
+      String name,
+      RaftStoreConfig config,
+      InProcessNetwork network,
+      Optional<MemoryDisk> memory,
+      FailedAssertions assertions) {
     this.name = name;
     this.config = config;
     this.network = network;
     this.memory = memory;
+    this.assertions = assertions;
   }
 
   /** Its name, as in {@link TestCluster#member}. */
@@ -187,7 +194,10 @@ public final class TestMember {
             .map(disk -> MemberEnvironment.on(disk, network, gate))
             .orElseGet(() -> MemberEnvironment.onDisk(network, gate));
     Running opened =
-        new Running(RaftMember.open(options, isNew ? environment : environment.listening()), gate);
+        new Running(
+            assertions.whileOpening(
+                () -> RaftMember.open(options, isNew ? environment : environment.listening())),
+            gate);
     isNew = false;
     running = opened;
     return opened.member.store();

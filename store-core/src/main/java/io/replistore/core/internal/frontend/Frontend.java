@@ -124,11 +124,7 @@ public final class Frontend {
         threads::callListener,
         threads::dispatch,
         new AsyncCalls(
-            callbacks,
-            callbacks::admit,
-            threads.dispatcher().isInline(),
-            backend.isRemote(),
-            timings),
+            callbacks, callbacks::admit, threads.dispatcher(), backend.isRemote(), timings),
         dependencies.ticker(),
         settings.requestTimeout(),
         settings.limits(),

@@ -1,5 +1,6 @@
 package io.replistore.core.internal.recipes;
 
+import io.replistore.api.AsyncStore;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.kv.Compare;
@@ -8,8 +9,10 @@ import io.replistore.api.kv.Txn;
 import io.replistore.api.kv.TxnOptions;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.kv.TxnResult;
+import io.replistore.core.internal.common.util.Futures;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -70,9 +73,29 @@ public final class LossyStore {
         ReplicatedStore.class,
         store,
         (method, args) ->
-            method.getName().equals("txn")
-                ? new LossyTxn(store.txn())
-                : Proxies.call(store, method, args));
+            switch (method.getName()) {
+              case "txn" -> new LossyTxn(store.txn());
+              case "async" -> async();
+              default -> Proxies.call(store, method, args);
+            });
+  }
+
+  private AsyncStore async() {
+    return Proxies.of(
+        AsyncStore.class,
+        store.async(),
+        (method, args) ->
+            method.getName().equals("txn") && args[0] instanceof TxnRequest request
+                ? Futures.of(() -> CompletableFuture.completedFuture(commit(request)))
+                : Proxies.call(store.async(), method, args));
+  }
+
+  private TxnResult commit(TxnRequest request) {
+    return new LossyTxn(store.txn())
+        .when(request.compares().toArray(Compare[]::new))
+        .then(request.success().toArray(Op[]::new))
+        .orElse(request.failure().toArray(Op[]::new))
+        .commit();
   }
 
   private final class LossyTxn implements Txn {

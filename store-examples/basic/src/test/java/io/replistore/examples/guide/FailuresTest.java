@@ -51,6 +51,16 @@ class FailuresTest {
   }
 
   @Test
+  void slowFailover() {
+    test.failover(Duration.ofSeconds(8));
+    assertThrows(NoLeaderException.class, () -> store.kv().put("/rate", "200")); // after 5 s
+
+    test.failover(Duration.ofSeconds(8));
+    store.kv().put("/rate", "200", o -> o.timeout(Duration.ofSeconds(30))); // after 8 s
+    assertEquals("200", store.kv().get("/rate").utf8());
+  }
+
+  @Test
   void compactedWatch() {
     List<WatchSignal> signals = new ArrayList<>();
     store.watch().prefix("/config/", signals::add);

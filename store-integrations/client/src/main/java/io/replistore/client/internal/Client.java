@@ -30,6 +30,7 @@ import io.replistore.core.internal.common.threads.Tasks;
 import io.replistore.core.internal.common.time.RevisionAges;
 import io.replistore.core.internal.common.tls.WatchedFiles;
 import io.replistore.core.internal.common.util.Closer;
+import io.replistore.core.internal.common.util.FailedAssertions;
 import io.replistore.core.internal.frontend.Frontend;
 import io.replistore.core.internal.frontend.LatencyRecorder;
 import io.replistore.core.internal.frontend.RecipeHealth;
@@ -92,7 +93,7 @@ public final class Client {
 
   /** Opens a client on the transport that {@code network} creates, given threads that may block. */
   public static ReplicatedStore open(Settings settings, Function<Executor, Transport> network) {
-    return new Client(settings, network).store;
+    return FailedAssertions.current().whileOpening(() -> new Client(settings, network).store);
   }
 
   private Client(Settings settings, Function<Executor, Transport> network) {

@@ -20,6 +20,7 @@ import io.replistore.api.lease.LeaseStatus;
 import io.replistore.api.view.LiveView;
 import io.replistore.api.watch.WatchSignal;
 import io.replistore.api.watch.Watcher;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -60,6 +61,11 @@ final class Application implements CandidateListener {
   /** The result of the call, or the exact type of its exception. */
   String outcome(Call call, int number) {
     return attempt(() -> run(call, "/k" + number % 5, "v" + number, LeaseId.of(1 + number % 2)));
+  }
+
+  String putWithRaisedTimeout() {
+    return attempt(
+        () -> done(() -> store.kv().put("/k", "", o -> o.timeout(Duration.ofSeconds(30)))));
   }
 
   String close() {

@@ -119,6 +119,17 @@ final class ClusterDeployment implements Deployment {
   }
 
   @Override
+  public void failover(Duration duration) {
+    loseQuorum();
+    new Thread(
+            () -> {
+              simulation.sleep(duration);
+              regainQuorum();
+            })
+        .start();
+  }
+
+  @Override
   public void disconnect(String instance) {
     isolated.add(cluster.member(instance));
     network.isolate(cluster.member(instance));

@@ -30,6 +30,8 @@ public interface Deployment {
 
   void regainQuorum();
 
+  void failover(Duration duration);
+
   void disconnect(String instance);
 
   void reconnect(String instance);

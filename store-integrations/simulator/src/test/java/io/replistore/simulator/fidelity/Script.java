@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Generates random steps whose outcomes do not depend on exact timing. The generator knows which
@@ -26,6 +27,9 @@ final class Script {
   static final Duration ROUND_MAX = TTL.dividedBy(2).minusSeconds(1);
 
   static final Duration REQUEST_TIMEOUT = Duration.ofMillis(500);
+
+  /** The seed of the one script that is not random: calls on several threads, around a failover. */
+  static final long CONCURRENT = 0;
 
   /** Leaves time for the last fault of a round, and for its calls. */
   private static final Duration LAST_FAULT = ROUND_MAX.minusSeconds(16);
@@ -61,6 +65,11 @@ final class Script {
 
   static List<Step> generate(long seed) {
     Script script = new Script(seed);
+    if (seed == CONCURRENT) {
+      Stream.of(Kind.BURST, Kind.FAILOVER, Kind.BURST)
+          .forEach(kind -> script.add(kind, INSTANCES.getFirst(), Call.PUT));
+      return script.steps;
+    }
     script.addCalls(); // Sets up more state before the first fault.
     for (int round = 1; round <= ROUNDS; round++) {
       script.addRound();

@@ -23,6 +23,8 @@ record Step(Kind kind, String instance, Call call, int number, Duration pause) {
     CLOSE,
     RESTART,
     COMPACT,
+    BURST,
+    FAILOVER,
     WAIT
   }
 
@@ -33,7 +35,7 @@ record Step(Kind kind, String instance, Call call, int number, Duration pause) {
       case INTERRUPTED_CALL, LOST_WRITE, LOST_RESPONSE ->
           instance + " " + call + " " + number + " as " + kind;
       case DISCONNECT, RECONNECT, CRASH, CLOSE, RESTART -> kind + " " + instance;
-      case LOSE_QUORUM, REGAIN_QUORUM, COMPACT, WAIT -> kind.toString();
+      case LOSE_QUORUM, REGAIN_QUORUM, COMPACT, BURST, FAILOVER, WAIT -> kind.toString();
     };
   }
 }

@@ -53,6 +53,11 @@ public final class TestStoreDeployment implements Deployment, AutoCloseable {
   }
 
   @Override
+  public void failover(Duration duration) {
+    test.failover(duration);
+  }
+
+  @Override
   public void disconnect(String instance) {
     test.instance(instance).disconnect();
   }

@@ -18,6 +18,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -67,6 +68,11 @@ class TestStoreFidelityTest {
   @MethodSource("scripts")
   void testStore_inAnyScript_doesWhatAClusterCan(long script) {
     assertMatchesCluster(script);
+  }
+
+  @Test
+  void testStore_onSeveralThreadsAndInAFailover_doesWhatAClusterCan() {
+    assertMatchesCluster(Script.CONCURRENT);
   }
 
   private static void assertMatchesCluster(long script) {

@@ -1,6 +1,7 @@
 package io.replistore.simulator.fidelity;
 
 import io.replistore.api.ReplicatedStore;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -62,6 +63,12 @@ final class Transcript {
       case RESTART -> {
         deployment.restart(instance);
         start(instance);
+      }
+      case BURST -> outcome = Burst.run(deployment);
+      case FAILOVER -> {
+        deployment.failover(Duration.ofSeconds(14));
+        deployment.advance(Duration.ofSeconds(8));
+        outcome = call.get() + ", " + deployment.call(instance, application::putWithRaisedTimeout);
       }
       case WAIT -> {}
     }

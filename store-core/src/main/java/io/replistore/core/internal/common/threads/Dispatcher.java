@@ -1,8 +1,10 @@
 package io.replistore.core.internal.common.threads;
 
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.function.Supplier;
 
-/** Runs the calls of listeners. */
+/** Runs the library's own tasks, which never block. */
 public interface Dispatcher extends Executor {
   /**
    * Runs all tasks that wait, if this dispatcher has no threads of its own; otherwise does nothing.
@@ -10,6 +12,20 @@ public interface Dispatcher extends Executor {
    * no lock.
    */
   void settle();
+
+  /**
+   * Calls {@code work} on this thread. If this dispatcher has no threads, the work and the tasks
+   * that it submits are one step: a manual clock stands still, and listeners are called afterwards.
+   */
+  default <T> T atomically(Supplier<T> work) {
+    return work.get();
+  }
+
+  /**
+   * The caller is about to block for {@code future}, which no other thread may be there to
+   * complete.
+   */
+  default void beforeWait(Future<?> future) {}
 
   /** Whether tasks run by themselves, and not only when {@link #settle} is called. */
   default boolean hasThreads() {
@@ -34,7 +50,9 @@ public interface Dispatcher extends Executor {
     };
   }
 
-  /** Whether tasks run on the threads that submit them, and so not while such a thread waits. */
+  /**
+   * Whether tasks run on the threads that submit them, and time may pass only when a test says so.
+   */
   default boolean isInline() {
     return false;
   }

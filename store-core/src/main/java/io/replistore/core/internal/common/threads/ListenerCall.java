@@ -2,6 +2,7 @@ package io.replistore.core.internal.common.threads;
 
 import io.replistore.api.internal.Log;
 import io.replistore.core.internal.common.log.Slf4jLog;
+import io.replistore.core.internal.common.util.FailedAssertions;
 
 /** Calls listeners, mostly the application's, on shared threads. */
 public final class ListenerCall {
@@ -19,6 +20,7 @@ public final class ListenerCall {
     try {
       call.run();
     } catch (Throwable e) {
+      FailedAssertions.current().add(e);
       log.warn("{} failed", listener, e);
     }
   }

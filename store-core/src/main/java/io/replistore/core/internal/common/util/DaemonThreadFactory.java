@@ -16,6 +16,7 @@ public final class DaemonThreadFactory implements ThreadFactory {
   private final Supplier<String> names;
   private final @Nullable ClassLoader loader = Thread.currentThread().getContextClassLoader();
   private final ThreadFailures failures = ThreadFailures.current();
+  private final FailedAssertions assertions = FailedAssertions.current();
 
   private DaemonThreadFactory(Supplier<String> names) {
     this.names = names;
@@ -60,7 +61,7 @@ public final class DaemonThreadFactory implements ThreadFactory {
     @Override
     public void run() {
       try {
-        super.run();
+        factory.assertions.run(() -> super.run());
       } catch (Error e) {
         factory.failures.report(e);
         throw e;

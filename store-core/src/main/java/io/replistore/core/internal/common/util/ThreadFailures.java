@@ -58,7 +58,8 @@ public final class ThreadFailures implements AutoCloseable {
 
   /** Calls {@code open}, which opens a store, while this instance is {@link #current}. */
   public <T> T whileOpening(Supplier<T> open) {
-    return ScopedValue.where(OPENING, this).call(open::get);
+    return ScopedValue.where(OPENING, this)
+        .call(() -> FailedAssertions.current().whileOpening(open));
   }
 
   /** Sets how to stop the store. It is called again if it runs out of memory. */

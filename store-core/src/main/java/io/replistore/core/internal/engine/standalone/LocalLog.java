@@ -15,7 +15,6 @@ import io.replistore.core.internal.store.command.RequestId;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -31,16 +30,13 @@ final class LocalLog implements Proposer {
 
   private final LocalState state;
   private final LongFunction<OptionalLong> timeOfTerm;
-  private final AfterApply afterApply;
+  private final CallerRunsDispatcher inline;
   private final InFlightLimit pending;
 
-  /** Held by the thread that is applying. Fair, so that busy writers cannot starve others. */
-  private final ReentrantLock applying = new ReentrantLock(true);
-
-  LocalLog(LocalState state, LongFunction<OptionalLong> timeOfTerm, AfterApply afterApply) {
+  LocalLog(LocalState state, LongFunction<OptionalLong> timeOfTerm, CallerRunsDispatcher inline) {
     this.state = state;
     this.timeOfTerm = timeOfTerm;
-    this.afterApply = afterApply;
+    this.inline = inline;
     this.pending = new InFlightLimit("pendingRequestsMax", state.limits().pendingRequestsMax());
   }
 
@@ -55,20 +51,11 @@ final class LocalLog implements Proposer {
 
   /** Applies a command. The caller must settle the dispatcher afterwards. */
   CompletableFuture<Outcome> proposeQuietly(Command command, @Nullable RequestId id) {
-    CompletableFuture<Outcome> outcome;
-    List<Runnable> afterwards;
-    applying.lock();
-    afterApply.begin();
     try {
-      outcome = CompletableFuture.completedFuture(apply(command, id));
+      return CompletableFuture.completedFuture(inline.locked(() -> apply(command, id)));
     } catch (StoreException e) {
-      outcome = CompletableFuture.failedFuture(e);
-    } finally {
-      afterwards = afterApply.end();
-      applying.unlock();
+      return CompletableFuture.failedFuture(e);
     }
-    afterwards.forEach(Runnable::run);
-    return outcome;
   }
 
   private Outcome apply(Command command, @Nullable RequestId id) {
@@ -91,18 +78,12 @@ final class LocalLog implements Proposer {
     return pending.count();
   }
 
-  /** Whether the calling thread is applying a command and so must not call listeners. */
-  boolean isApplying() {
-    return applying.isHeldByCurrentThread();
-  }
-
   /** Waits for the current command to be applied, and rejects all later ones. */
   void stop() {
-    applying.lock();
-    try {
-      state.host().onClosed();
-    } finally {
-      applying.unlock();
-    }
+    boolean _ =
+        inline.locked(() -> {
+          state.host().onClosed();
+          return true;
+        });
   }
 }

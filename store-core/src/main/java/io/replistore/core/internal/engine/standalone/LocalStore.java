@@ -6,7 +6,6 @@ import io.replistore.api.Term;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.maintenance.AutoCompaction;
 import io.replistore.core.internal.common.memory.MemoryBudget;
-import io.replistore.core.internal.common.threads.Dispatcher;
 import io.replistore.core.internal.common.threads.StateThreads;
 import io.replistore.core.internal.common.threads.StoreThreads;
 import io.replistore.core.internal.common.util.Closer;
@@ -46,7 +45,7 @@ public final class LocalStore {
   private static final ReadBarrier NO_BARRIER = timeout -> CompletableFuture.completedFuture(null);
 
   private final Closer closer = new Closer();
-  private final CallerRunsDispatcher inline = new CallerRunsDispatcher();
+  private final CallerRunsDispatcher inline;
   private final Optional<StoreThreads> threads;
   private final Lessor lessor;
   private final LocalState state;
@@ -68,10 +67,10 @@ public final class LocalStore {
               : Optional.of(new StoreThreads("replistore-", 1, () -> {}));
       Ticker clock = given.orElseGet(() -> threads.orElseThrow().ticker());
       closer.add(() -> threads.ifPresent(StoreThreads::close));
+      inline = new CallerRunsDispatcher(clock);
       closer.add(inline::settle);
-      Dispatcher dispatcher = threads.map(t -> t.ofState().dispatcher()).orElse(inline);
-      AfterApply afterApply = new AfterApply();
-      Ticker ticker = new SettlingTicker(clock, dispatcher);
+      StateThreads ofState = threads.map(StoreThreads::ofState).orElseGet(inline::ofState);
+      Ticker ticker = new SettlingTicker(clock, ofState.dispatcher());
       // With a manual clock the smallest tick costs nothing, and leases expire exactly on time.
       LessorOptions options =
           LessorOptions.DEFAULT
@@ -86,13 +85,11 @@ public final class LocalStore {
               storage,
               memory.withCacheBytes(Math.min(memory.cacheBytes(), CACHE_BYTES_MAX)),
               ticker,
-              threads
-                  .map(StoreThreads::ofState)
-                  .orElseGet(() -> new StateThreads(dispatcher, afterApply)),
+              ofState,
               new LessorListener(lessor),
               new StandaloneHost());
       closer.add(state::close);
-      log = new LocalLog(state, lessor::timeNanos, afterApply);
+      log = new LocalLog(state, lessor::timeNanos, inline);
       // Runs before the watchers end: closing waits for running listeners, and any writes they make
       // meanwhile are rejected immediately instead of blocking.
       closer.add(log::stop);
@@ -151,7 +148,8 @@ public final class LocalStore {
   }
 
   private Replication newReplication() {
-    Executor listeners = threads.<Executor>map(StoreThreads::events).orElse(this::callInline);
+    Executor listeners =
+        threads.<Executor>map(StoreThreads::events).orElse(state.threads()::callListener);
     LeaseAuthority leases =
         new LessorAuthority(state, lessor, () -> new Term(LocalLog.TERM), this::runAndSettle);
     return new Replication(
@@ -159,8 +157,8 @@ public final class LocalStore {
   }
 
   private StoreEngine newEngine(Replication replication, Proposer writes, StoreSettings settings) {
-    Executor callbacks = threads.<Executor>map(StoreThreads::callbacks).orElse(this::callInline);
-    Executor ownCallbacks = threads.<Executor>map(StoreThreads::dispatch).orElse(this::callInline);
+    Executor callbacks =
+        threads.<Executor>map(StoreThreads::callbacks).orElseGet(inline::callbacks);
     StoreEngine.Metrics metrics = new LocalMetrics(state, log::pendingCount);
     return new StoreEngine(
         state,
@@ -171,20 +169,9 @@ public final class LocalStore {
             writes,
             () -> metrics,
             callbacks,
-            ownCallbacks,
+            state.threads()::dispatch,
             closer::run,
             () -> threads.map(StoreThreads::isInside).orElse(false)));
-  }
-
-  /**
-   * Runs a callback in a store without threads: immediately, but never while a command is being
-   * applied.
-   */
-  private void callInline(Runnable task) {
-    inline.execute(task);
-    if (!log.isApplying()) {
-      inline.settle();
-    }
   }
 
   /** Listeners are called afterwards: a renewal by one of them would wait for this proposal. */

@@ -12,6 +12,12 @@ import java.util.Timer;
  * call of {@code advance} returns.
  */
 public record SettlingTicker(Ticker clock, Dispatcher dispatcher) implements Ticker {
+  private static final ScopedValue<Boolean> IN_TASK = ScopedValue.newInstance();
+
+  /** Whether the caller is inside a task, so that its clock cannot move until it returns. */
+  public static boolean isInTask() {
+    return IN_TASK.isBound();
+  }
 
   @Override
   public long nanos() {
@@ -34,11 +40,14 @@ public record SettlingTicker(Ticker clock, Dispatcher dispatcher) implements Tic
   }
 
   private void run(Runnable task) {
-    try {
-      task.run();
-    } finally {
-      dispatcher.settle();
-    }
+    ScopedValue.where(IN_TASK, true)
+        .run(() -> {
+          try {
+            task.run();
+          } finally {
+            dispatcher.settle();
+          }
+        });
   }
 
   private record SettlingUpkeep(Upkeep task, SettlingTicker ticker) implements Upkeep {

@@ -145,6 +145,7 @@ final class StoreLeaderWorker implements LeaderWorker, Candidate.Worker, OpenWor
           handler.lead(leadership);
         }
       } catch (Throwable e) { // an Error of the application stops nothing
+        election.sessions().registry().assertions().add(e);
         failure = e;
       }
       try {

@@ -136,6 +136,9 @@ final class Additions {
 
   /** Submits {@code addition}, and blocks for its result. */
   static CounterValue apply(SessionSource sessions, NumberCell cell, Addition addition) {
+    if (Thread.currentThread().isInterrupted()) {
+      throw new UnavailableException("the thread is interrupted; nothing was added");
+    }
     return sessions
         .context()
         .async()
@@ -157,10 +160,15 @@ final class Additions {
       isFirst = !isStarted;
       isStarted = true;
     }
-    if (isFirst) {
-      read();
-    }
-    return true;
+    // As one step, because a listener that ran in the middle of it could wait for its end.
+    return !isFirst
+        || context
+            .async()
+            .dispatcher()
+            .atomically(() -> {
+              read();
+              return true;
+            });
   }
 
   /** Blocks for the result. An interrupt withdraws the addition, unless it is being written. */
@@ -187,6 +195,7 @@ final class Additions {
   /** In an outage, a caller must not wait for another caller's request and then for its own. */
   private CounterValue awaitResult(Addition addition)
       throws InterruptedException, ExecutionException {
+    context.async().dispatcher().beforeWait(addition.result);
     try {
       return addition.result.get(context.requestTimeout().toNanos(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException e) {

@@ -39,9 +39,6 @@ public final class StoreCounter implements SharedCounter {
 
   @Override
   public CounterValue addAndGet(long delta) {
-    if (async().isInline()) {
-      return updateAndGet(value -> Math.addExact(value, delta)); // the caller may be a listener
-    }
     sessions.checkPermitted("updateAndGet");
     return Additions.apply(sessions, cell, new Addition(delta));
   }

@@ -41,21 +41,11 @@ public final class StoreLatch implements SharedLatch {
   @Override
   public long countDown() {
     sessions.checkPermitted("countDown");
-    if (sessions.context().async().isInline()) {
-      return cell.update(this::lower).number(); // the caller may be a listener
-    }
     CounterValue left = Additions.apply(sessions, cell, Addition.countDown());
     if (left.revision().equals(Revision.ZERO)) {
       throw new KeyNotFoundException(cell.key());
     }
     return Math.max(0, left.value());
-  }
-
-  private long lower(Seen seen) {
-    if (!seen.exists()) {
-      throw new KeyNotFoundException(cell.key());
-    }
-    return Math.max(0, seen.number() - 1);
   }
 
   @Override

@@ -115,10 +115,7 @@ public final class StoreSequence implements Sequence {
   }
 
   private SequenceBlock take(int count) {
-    long last =
-        sessions.context().async().isInline() // the caller may be a listener
-            ? cell.update(seen -> Math.addExact(seen.number(), count)).number()
-            : Additions.apply(sessions, cell, new Addition(count)).value();
+    long last = Additions.apply(sessions, cell, new Addition(count)).value();
     return new SequenceBlock(last - count + 1, last);
   }
 }

@@ -364,6 +364,7 @@ final class Participant
   public void close() {
     stop();
     if (!context.calls().isInsideListener()) {
+      sessions.context().async().dispatcher().beforeWait(left);
       try {
         left.get();
       } catch (InterruptedException e) {

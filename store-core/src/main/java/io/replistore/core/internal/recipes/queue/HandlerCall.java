@@ -91,6 +91,7 @@ final class HandlerCall implements LossListener, NeverBlocks {
             return true;
           });
     } catch (Throwable e) { // an Error of the application stops nothing
+      storage.sessions().registry().assertions().add(e);
       failure = e;
     }
     InterruptibleCall.End end = call.end();

@@ -2,6 +2,7 @@ package io.replistore.core.internal.recipes.runtime;
 
 import io.replistore.api.cluster.TimingListener.Operation;
 import io.replistore.api.error.StoreException;
+import io.replistore.core.internal.common.threads.Dispatcher;
 import io.replistore.core.internal.common.time.RequestTimings;
 import io.replistore.core.internal.common.util.Futures;
 import java.util.concurrent.CompletableFuture;
@@ -15,8 +16,7 @@ import java.util.function.Supplier;
  *
  * @param threads the store's callback threads
  * @param admission throws if too many completed futures wait for those threads
- * @param isInline whether the store has no threads. Its futures then make no progress while a
- *     listener runs, so a blocking call must not wait for one.
+ * @param dispatcher runs the library's own tasks
  * @param isRemote whether the store is a client. A serializable read then waits for the network
  *     too.
  * @param timings measures the requests of the store
@@ -24,9 +24,16 @@ import java.util.function.Supplier;
 public record AsyncCalls(
     Executor threads,
     Runnable admission,
-    boolean isInline,
+    Dispatcher dispatcher,
     boolean isRemote,
     RequestTimings timings) {
+  /**
+   * Whether the store has no threads. Its clock may be manual, so a call must not wait for a timer.
+   */
+  public boolean isInline() {
+    return dispatcher.isInline();
+  }
+
   /** Starts {@code call}, unless the callback threads are overloaded. Never throws. */
   public <T> CompletableFuture<T> start(Supplier<CompletableFuture<T>> call) {
     CompletableFuture<T> result = new CompletableFuture<>();
@@ -47,15 +54,14 @@ public record AsyncCalls(
    * {@linkplain #step steps}: on a thread of the library, each would start a trace of its own.
    */
   public <T> CompletableFuture<T> asOneTxn(Supplier<CompletableFuture<T>> call) {
-    return isInline ? call.get() : timings.measureLater(Operation.TXN, call);
+    return timings.measureLater(Operation.TXN, call);
   }
 
   /**
-   * Sends requests for a call that is measured as a whole. A store without threads measures the
-   * requests themselves, because it runs them, and the application's listeners, in the caller.
+   * Sends requests for a call that is measured as a whole. The requests of listeners still count.
    */
   public <T> T step(Supplier<T> requests) {
-    return isInline ? requests.get() : timings.unmeasured(requests);
+    return dispatcher.atomically(() -> timings.unmeasured(requests));
   }
 
   /** Completes {@code result} from {@code source}; {@code last} runs on the callback thread too. */

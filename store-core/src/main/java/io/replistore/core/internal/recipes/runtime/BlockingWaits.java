@@ -86,12 +86,6 @@ public final class BlockingWaits {
     }
   }
 
-  /** Like {@link #result(CompletableFuture)}, but throws if {@code deadline} passes first. */
-  public static <T> T result(
-      CompletableFuture<T> future, Deadline deadline, RecipeStore store, Ticker ticker) {
-    return result(future.isDone() ? future : within(future, deadline, store, ticker));
-  }
-
   /** A copy of {@code future} that fails if {@code deadline} passes first. */
   public static <T> CompletableFuture<T> within(
       CompletableFuture<T> future, Deadline deadline, RecipeStore store, Ticker ticker) {

@@ -13,6 +13,7 @@ import io.replistore.api.lease.Lease;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.time.Pauses;
+import io.replistore.core.internal.common.util.FailedAssertions;
 import io.replistore.core.internal.recipes.runtime.BlockedRecipes;
 import io.replistore.core.internal.recipes.runtime.OpenWork;
 import io.replistore.core.internal.recipes.runtime.RecipeContext;
@@ -29,6 +30,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +42,7 @@ public final class SessionRegistry implements AutoCloseable {
   private final RecipeContext context;
   private final SessionOptions defaults;
   private final SessionGrants grants = new SessionGrants();
+  private final FailedAssertions assertions = FailedAssertions.current();
   private final SessionJournal journal;
   private final Revocations revocations;
   private volatile long openedRevision;
@@ -101,6 +104,11 @@ public final class SessionRegistry implements AutoCloseable {
 
   public RecipeContext context() {
     return context;
+  }
+
+  /** For handlers, whose threads are created after the store has opened. */
+  public FailedAssertions assertions() {
+    return assertions;
   }
 
   /** Pauses that end early when the store closes. */
@@ -188,27 +196,28 @@ public final class SessionRegistry implements AutoCloseable {
   private void grantShared(CompletableFuture<SessionLease> promise) {
     // Queue consumers need a session to drain a full store.
     AsyncStore reserve = store.withReserve().async();
-    long sentNanos = context.ticker().nanos();
     var _ =
-        grants
-            .grant(reserve.leases(), defaults.ttl())
-            .thenApply(lease -> keep(reserve, lease, sentNanos, defaults))
-            .whenComplete((lease, failure) -> {
-              if (failure == null) {
-                promise.complete(lease);
-              } else {
-                promise.completeExceptionally(notOpened(failure));
-              }
-            });
+        opening(sentNanos ->
+            grants
+                .grant(reserve.leases(), defaults.ttl())
+                .thenApply(lease -> keep(reserve, lease, sentNanos, defaults))
+                .whenComplete((lease, failure) -> {
+                  if (failure == null) {
+                    promise.complete(lease);
+                  } else {
+                    promise.completeExceptionally(notOpened(failure));
+                  }
+                }));
   }
 
   /** Opens a dedicated session for {@code store}, on the caller's thread. */
   public BoundSession open(RecipeStore store, SessionOptions options) {
     SafetyMargins.check(options);
-    long sentNanos = context.ticker().nanos();
     try {
-      Lease granted = grants.grant(store.withReserve().leases(), options.ttl()).join();
-      return new BoundSession(keep(store.async(), granted, sentNanos, options), store, this);
+      return opening(sentNanos -> {
+        Lease granted = grants.grant(store.withReserve().leases(), options.ttl()).join();
+        return new BoundSession(keep(store.async(), granted, sentNanos, options), store, this);
+      });
     } catch (CompletionException e) {
       throw notOpened(e);
     }
@@ -217,15 +226,20 @@ public final class SessionRegistry implements AutoCloseable {
   /** Opens a dedicated session for {@code store} without blocking. */
   public CompletableFuture<BoundSession> openLater(RecipeStore store, SessionOptions options) {
     SafetyMargins.check(options);
-    long sentNanos = context.ticker().nanos();
-    return grants
-        .grant(store.async().leases(), options.ttl())
-        .handle((lease, failure) -> {
-          if (failure != null) {
-            throw notOpened(failure);
-          }
-          return new BoundSession(keep(store.async(), lease, sentNanos, options), store, this);
-        });
+    return opening(sentNanos ->
+        grants
+            .grant(store.async().leases(), options.ttl())
+            .handle((lease, failure) -> {
+              if (failure != null) {
+                throw notOpened(failure);
+              }
+              return new BoundSession(keep(store.async(), lease, sentNanos, options), store, this);
+            }));
+  }
+
+  /** Passes the time to {@code open}. A manual clock must not move until renewals are scheduled. */
+  private <T> T opening(LongFunction<T> open) {
+    return context.async().dispatcher().atomically(() -> open.apply(context.ticker().nanos()));
   }
 
   /** After an unknown outcome there may be a lease, but it has no keys: retrying is safe. */

@@ -58,7 +58,12 @@ public interface SessionSource {
    * @throws StoreClosedException if the store is closed
    */
   default BoundSession now() {
-    return BlockingWaits.result(next());
+    return await(next());
+  }
+
+  private BoundSession await(CompletableFuture<BoundSession> next) {
+    context().async().dispatcher().beforeWait(next);
+    return BlockingWaits.result(next);
   }
 
   /**
@@ -70,7 +75,8 @@ public interface SessionSource {
       CompletableFuture<BoundSession> next = next();
       boolean isKnown = next.isDone();
       try {
-        return BlockingWaits.result(next, deadline, store(), context().ticker());
+        return await(
+            isKnown ? next : BlockingWaits.within(next, deadline, store(), context().ticker()));
       } catch (UnavailableException e) {
         boolean isOver = isKnown || deadline.isOver() || Thread.currentThread().isInterrupted();
         if (isOver || !RequestFailures.hasNoResponse(e)) {

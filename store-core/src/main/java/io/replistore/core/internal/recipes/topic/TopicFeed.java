@@ -25,6 +25,7 @@ import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.threads.ListenerCall;
 import io.replistore.core.internal.common.threads.Tasks;
 import io.replistore.core.internal.common.time.LogThrottle;
+import io.replistore.core.internal.common.util.FailedAssertions;
 import io.replistore.core.internal.recipes.runtime.BlockedRecipes;
 import io.replistore.core.internal.recipes.runtime.ListWatch;
 import io.replistore.core.internal.recipes.runtime.RecipeContext;
@@ -324,6 +325,9 @@ final class TopicFeed<T> implements TopicSubscription, ListWatch.Handler {
       return;
     }
     ended = true;
+    if (cause != null) {
+      FailedAssertions.current().add(cause);
+    }
     listWatch.close();
     status.close();
     Runnable lastCall = () -> listener.onClosed(cause);

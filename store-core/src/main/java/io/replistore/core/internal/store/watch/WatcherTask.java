@@ -14,6 +14,7 @@ import io.replistore.api.watch.WatchSignal.Compacted;
 import io.replistore.api.watch.WatchSignal.Events;
 import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.threads.CallTracker;
+import io.replistore.core.internal.common.util.FailedAssertions;
 import io.replistore.core.internal.store.watch.DispatchQueues.DispatchQueue;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -127,6 +128,10 @@ final class WatcherTask implements CallTracker.Caller {
       // Catch errors too: a failed assertion in one listener must not kill the thread that serves
       // other watchers.
       hub.end(watcher, failed(e));
+      // A test's listener that expects only events also receives the signal of the final close.
+      if (!(signal instanceof Closed)) {
+        FailedAssertions.current().add(e);
+      }
     }
   }
 

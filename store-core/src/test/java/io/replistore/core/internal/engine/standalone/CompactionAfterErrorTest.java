@@ -27,7 +27,9 @@ class CompactionAfterErrorTest {
   @Test
   void transientOutOfMemory_compactsAtTheNextCheck() {
     try (LocalState state = TestState.open(new InMemoryStorage(), ticker)) {
-      LocalLog log = new LocalLog(state, term -> OptionalLong.empty(), new AfterApply());
+      LocalLog log =
+          new LocalLog(
+              state, term -> OptionalLong.empty(), new CallerRunsDispatcher(state.ticker()));
       AtomicBoolean isShort = new AtomicBoolean(true);
       Proposer proposer =
           proposal -> {

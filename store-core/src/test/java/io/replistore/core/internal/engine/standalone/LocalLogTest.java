@@ -44,7 +44,9 @@ class LocalLogTest {
         };
     try (LocalState state =
         TestState.gatedBy(StoreLimits.builder().pendingRequestsMax(1).build(), gate)) {
-      LocalLog log = new LocalLog(state, term -> OptionalLong.empty(), new AfterApply());
+      LocalLog log =
+          new LocalLog(
+              state, term -> OptionalLong.empty(), new CallerRunsDispatcher(state.ticker()));
       Thread first = start("first", log, 1);
       begun.await();
 
@@ -61,7 +63,9 @@ class LocalLogTest {
   @Test
   void propose_concurrentWithABusyWriter_isAppliedNext() throws InterruptedException {
     try (LocalState state = TestState.gatedBy(StoreLimits.DEFAULT, this::recordAndWait)) {
-      LocalLog log = new LocalLog(state, term -> OptionalLong.empty(), new AfterApply());
+      LocalLog log =
+          new LocalLog(
+              state, term -> OptionalLong.empty(), new CallerRunsDispatcher(state.ticker()));
       Thread busy = start("busy", log, 2 * BEFORE);
       await().until(() -> applied.size() == BEFORE);
       Thread other = start("other", log, 1);

@@ -23,6 +23,7 @@ import io.replistore.core.OwnThread;
 import io.replistore.core.internal.recipes.Attempt;
 import io.replistore.core.internal.recipes.OtherProcess;
 import io.replistore.core.internal.recipes.Proxies;
+import io.replistore.core.internal.recipes.TestContexts;
 import io.replistore.core.time.ManualTicker;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -233,18 +234,14 @@ class StoreBarrierTest {
   void latch_historyCompactedWhileItWaits_checksAgain() {
     latch.trySetCount(2);
     CompletableFuture<Boolean> waiting = begin(() -> latch.await(TIMEOUT));
-    store
-        .watch()
-        .key(
-            LATCH,
-            signal -> {
-              if (!signal.events().isEmpty() && latch.count().orElseThrow() == 1) {
-                latch.countDown();
-                store.kv().compact(store.status().revision());
-              }
-            });
 
-    latch.countDown();
+    TestContexts.behindWatchers(
+        store,
+        () -> {
+          store.kv().put(LATCH, "1");
+          store.kv().put(LATCH, "0");
+          store.kv().compact(store.kv().put("/other", "").revision());
+        });
 
     await().atMost(WAIT_MAX).until(waiting::isDone);
     assertThat(waiting).isCompletedWithValue(true);

@@ -35,7 +35,7 @@ class StoreSequenceTest {
               ReplicatedStore.class,
               fixture.store,
               (method, args) ->
-                  method.getName().equals("kv") && !hasLeader
+                  method.getName().equals("async") && !hasLeader
                       ? request()
                       : Proxies.call(fixture.store, method, args));
       Sequence sequence = fixture.recipesOver(silent).sequence("s");

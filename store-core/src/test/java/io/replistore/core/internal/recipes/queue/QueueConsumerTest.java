@@ -15,6 +15,7 @@ import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.kv.Op;
 import io.replistore.core.internal.recipes.OtherProcess;
+import io.replistore.core.internal.recipes.TestContexts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -224,21 +225,14 @@ class QueueConsumerTest extends QueueFixture {
   void compactedWhileIdle_consumerRereads() {
     queue.add("a");
     Claim a = consumer.poll().orElseThrow();
-    // This listener runs before the consumer receives any event, and compacts everything.
-    store
-        .watch()
-        .key(
-            "go",
-            signal ->
-                signal
-                    .events()
-                    .forEach(event -> {
-                      queue.add("b");
-                      store.kv().delete(KeyRange.prefix("/coordination/queue/q/claim/"));
-                      queue.add("c");
-                      store.kv().compact(store.status().revision());
-                    }));
-    store.kv().put("go", "now");
+    TestContexts.behindWatchers(
+        store,
+        () -> {
+          queue.add("b");
+          store.kv().delete(KeyRange.prefix("/coordination/queue/q/claim/"));
+          queue.add("c");
+          store.kv().compact(store.status().revision());
+        });
 
     assertThat(consumer.poll().orElseThrow().utf8()).isEqualTo("a");
     assertThat(consumer.poll().orElseThrow().utf8()).isEqualTo("b");

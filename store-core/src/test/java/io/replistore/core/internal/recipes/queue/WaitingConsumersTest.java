@@ -131,19 +131,12 @@ class WaitingConsumersTest {
     for (int i = 0; i < 3; i++) {
       waiting.add(QueueFixture.taking(store.coordination().queue("q").consumer()));
     }
-    // This listener runs before the consumers receive any event, and compacts everything.
-    store
-        .watch()
-        .key(
-            "go",
-            signal ->
-                signal
-                    .events()
-                    .forEach(event -> {
-                      waiting.forEach(one -> queue.add("item"));
-                      store.kv().compact(store.status().revision());
-                    }));
-    store.kv().put("go", "now");
+    TestContexts.behindWatchers(
+        store,
+        () -> {
+          waiting.forEach(one -> queue.add("item"));
+          store.kv().compact(store.status().revision());
+        });
 
     assertThat(waiting).allSatisfy(one -> assertThat(one.claim().utf8()).isEqualTo("item"));
   }

@@ -22,6 +22,7 @@ import io.replistore.api.view.LiveView.State;
 import io.replistore.api.view.ViewSnapshot;
 import io.replistore.api.view.ViewUpdate;
 import io.replistore.core.InMemoryStore;
+import io.replistore.core.internal.recipes.TestContexts;
 import io.replistore.core.time.ManualTicker;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -52,7 +53,7 @@ class LiveViewTest {
   }
 
   /** Makes {@code changes} while no watcher can be called, so that views fall behind. */
-  private void whileDeliveryIsHeldUp(Runnable changes) {
+  private void inListener(Runnable changes) {
     store
         .watch()
         .key(
@@ -137,25 +138,21 @@ class LiveViewTest {
     listener.calls.clear();
     List<State> states = new ArrayList<>();
 
-    whileDeliveryIsHeldUp(() -> {
-      put("/a/changed", "2");
-      put("/a/changed", "3");
-      put("/a/passing", "1");
-      store.kv().delete("/a/passing");
-      store.kv().delete("/a/gone");
-      put("/a/new", "1");
-      compactAll();
-      states.add(view.state());
-    });
+    TestContexts.behindWatchers(
+        store,
+        () -> {
+          put("/a/changed", "2");
+          put("/a/changed", "3");
+          put("/a/passing", "1");
+          store.kv().delete("/a/passing");
+          store.kv().delete("/a/gone");
+          put("/a/new", "1");
+          store.kv().compact(store.status().revision());
+          states.add(view.state());
+        });
 
-    // One commit was queued for the view; it had to reread the later ones.
     assertThat(listener.calls)
-        .containsExactly(
-            "changed /a/changed",
-            "changed /a/changed",
-            "removed /a/gone",
-            "added /a/new",
-            "relisted");
+        .containsExactly("changed /a/changed", "removed /a/gone", "added /a/new", "relisted");
     assertThat(states).containsExactly(State.LIVE); // the last state that it saw
     assertThat(view.state()).isEqualTo(State.LIVE);
     assertThat(view.revision()).isEqualTo(store.status().revision());
@@ -370,7 +367,7 @@ class LiveViewTest {
   void compaction_physicallyInsideAListener_returns() {
     put("/a/1", "x");
     Revision old = store.status().revision();
-    whileDeliveryIsHeldUp(this::compactAll);
+    inListener(this::compactAll);
 
     assertThatThrownBy(() -> store.kv().get(Bytes.utf8("/a/1"), o -> o.atRevision(old)))
         .hasMessageContaining("compacted");

@@ -17,6 +17,7 @@ import io.replistore.api.view.ViewOptions;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.internal.common.memory.MemoryBudget;
 import io.replistore.core.internal.common.threads.StarvedExecutor;
+import io.replistore.core.internal.recipes.TestContexts;
 import io.replistore.core.internal.recipes.runtime.BlockedRecipes;
 import io.replistore.core.internal.recipes.runtime.FirstLoad;
 import io.replistore.core.time.ManualTicker;
@@ -94,18 +95,13 @@ class RangeViewRetryTest {
   }
 
   private void missChanges() {
-    store
-        .watch()
-        .key(
-            "/hold",
-            signal -> {
-              if (!signal.events().isEmpty()) {
-                store.kv().put("/a/1", "y");
-                store.kv().put("/a/1", "z");
-                store.kv().compact(store.kv().put("/a/2", "z").revision());
-              }
-            });
-    store.kv().put("/hold", "now");
+    TestContexts.behindWatchers(
+        store,
+        () -> {
+          store.kv().put("/a/1", "y");
+          store.kv().put("/a/1", "z");
+          store.kv().compact(store.kv().put("/a/2", "z").revision());
+        });
   }
 
   @Test

@@ -6,6 +6,7 @@ import io.replistore.api.watch.WatchListener;
 import io.replistore.api.watch.WatchSignal;
 import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.threads.CoalescingTask;
+import io.replistore.core.internal.common.util.FailedAssertions;
 import java.util.ArrayDeque;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
@@ -157,6 +158,10 @@ final class Mailbox {
       } catch (Throwable e) { // errors too, or a failed assertion would end no watcher
         log.warn("a watch listener threw an exception; closing its watcher", e);
         end(new WatchSignal.Closed(e));
+        // A test's listener that expects only events also receives the signal of the final close.
+        if (!(signal instanceof WatchSignal.Closed)) {
+          FailedAssertions.current().add(e);
+        }
       }
       switch (signal) {
         case WatchSignal.Closed _, WatchSignal.Compacted _ -> {

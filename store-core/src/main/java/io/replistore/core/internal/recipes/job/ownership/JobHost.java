@@ -10,6 +10,7 @@ import io.replistore.core.internal.common.util.Upkeep;
 import io.replistore.core.internal.recipes.runtime.BlockedRecipes;
 import io.replistore.core.internal.recipes.runtime.RecipeStore;
 import io.replistore.core.internal.recipes.session.RecipeLoop;
+import io.replistore.core.internal.recipes.session.SessionSource;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
 import java.time.Instant;
@@ -89,6 +90,13 @@ public final class JobHost {
 
   SessionRecipes recipes() {
     return site.recipes();
+  }
+
+  /** Without threads, a job's failed assertion is thrown by the call that advances the clock. */
+  void onJobFailed(Throwable failure) {
+    if (!threads.isInline() && site.recipes() instanceof SessionSource.Provider own) {
+      own.sessions().registry().assertions().add(failure);
+    }
   }
 
   /** A new entry for the store's health. */

@@ -24,7 +24,7 @@ public record JobThreads(
   /** The clock and the threads of a store. */
   public static JobThreads of(RecipeContext context) {
     boolean isInline = context.async().isInline();
-    // Without threads, futures make no progress inside a listener, but they do in a clock's task.
+    // Without threads, a job runs when the test advances the clock, and not inside any write.
     Executor blocking = isInline ? tasksOf(context.ticker()) : context::runBlocking;
     return new JobThreads(context.ticker(), context.own(), blocking, isInline, () -> {});
   }

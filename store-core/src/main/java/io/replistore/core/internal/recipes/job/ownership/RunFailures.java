@@ -34,6 +34,7 @@ public final class RunFailures {
     try {
       ownership.runIfOwned(hold, timeout, body);
     } catch (Throwable e) {
+      ownership.host().onJobFailed(e);
       failed.add(hold.number());
       if (first == null) {
         first = e;
