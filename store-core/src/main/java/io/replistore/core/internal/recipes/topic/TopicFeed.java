@@ -301,10 +301,10 @@ final class TopicFeed<T> implements TopicSubscription, ListWatch.Handler {
     }
     if (count > 0) {
       List<Message<T>> earlier = pending.subList(0, count);
-      Revision covered = earlier.getLast().revision();
-      listener.onMessages(new TopicBatch<>(earlier, covered));
+      TopicBatch<T> batch = new TopicBatch<>(earlier, earlier.getLast().revision());
       earlier.clear();
-      next = covered.next();
+      listener.onMessages(batch);
+      next = batch.resumeFrom();
     }
     if (warnings.isDue()) {
       log.warn("a topic message cannot be decoded revision={}", revision, failure);
