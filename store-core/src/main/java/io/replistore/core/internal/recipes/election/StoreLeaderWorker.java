@@ -13,6 +13,7 @@ import io.replistore.api.internal.MessageText;
 import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.threads.DaemonPool;
 import io.replistore.core.internal.common.threads.Tasks;
+import io.replistore.core.internal.common.util.FailedAssertions;
 import io.replistore.core.internal.recipes.runtime.BlockedRecipes;
 import io.replistore.core.internal.recipes.runtime.InterruptibleCall;
 import io.replistore.core.internal.recipes.runtime.OpenWork;
@@ -38,6 +39,7 @@ final class StoreLeaderWorker implements LeaderWorker, Candidate.Worker, OpenWor
   private final Ticker ticker;
   private final DaemonPool thread;
   private final BlockedRecipes.Status hung;
+  private final FailedAssertions assertions;
   private final Candidate candidate;
 
   @GuardedBy("this")
@@ -54,6 +56,7 @@ final class StoreLeaderWorker implements LeaderWorker, Candidate.Worker, OpenWor
     this.ticker = sessions.context().ticker();
     this.thread = new DaemonPool("replistore-leader-" + MessageText.line(name), 1, 1, () -> {});
     this.hung = sessions.context().blocked().add("a worker of election", name);
+    this.assertions = sessions.registry().assertions();
     Bytes self = Bytes.utf8(sessions.store().cluster().self().name());
     this.candidate = new Candidate(name, sessions, election.keys(), self, this, options);
   }
@@ -145,7 +148,7 @@ final class StoreLeaderWorker implements LeaderWorker, Candidate.Worker, OpenWor
           handler.lead(leadership);
         }
       } catch (Throwable e) { // an Error of the application stops nothing
-        election.sessions().registry().assertions().add(e);
+        assertions.add(e);
         failure = e;
       }
       try {
