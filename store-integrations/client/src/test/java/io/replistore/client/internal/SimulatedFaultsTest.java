@@ -50,6 +50,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -235,22 +236,33 @@ class SimulatedFaultsTest {
     assertThat(servers.members).allMatch(member -> member.connections() == 1);
   }
 
-  @Test
-  void burstExceedsTheStreamLimit_aRenewalIsSentAtOnce() {
+  @ParameterizedTest
+  @CsvSource({"8, 100, 5", "2147483647, 3000, 1000"})
+  void burst_aRenewalPassesItsUnsentPuts(int streamsMax, int count, int sent) {
     start(1);
-    current().streamsMax = 8;
+    current().streamsMax = streamsMax;
     current().set(Condition.PAUSED);
     int before = servers.calls;
-    IntStream.range(0, 100).forEach(i -> assertThat(put("k" + i)).isNotDone());
+    IntStream.range(0, count).forEach(i -> assertThat(put("k" + i)).isNotDone());
     loop.advance(Duration.ZERO);
-    int burst = servers.calls - before;
+    assertThat(servers.calls - before).isEqualTo(sent);
 
     var _ =
         new LeaseRequests(calls, position, limits)
             .keepAlive(LeaseId.of(1), Deadline.after(TIMEOUT, loop));
     loop.advance(Duration.ZERO);
 
-    assertThat(servers.calls - before).isEqualTo(burst + 1).isLessThan(8);
+    assertThat(servers.calls - before).isEqualTo(sent + 1);
+  }
+
+  @Test
+  void bulkLoad_eachResponseAdmitsAnUnsentPut() {
+    start(1);
+    var puts = IntStream.range(0, 3_000).mapToObj(i -> put("k" + i)).toList();
+
+    loop.advance(Duration.ofMillis(200));
+
+    assertThat(puts).allSatisfy(put -> assertThat(put).isCompleted());
   }
 
   @Test

@@ -20,6 +20,12 @@ final class Link {
   /** For the watch stream, the probe and renewals, which must not queue behind a burst. */
   private static final int RESERVED_STREAMS = 3;
 
+  /**
+   * A renewal or a probe waits for the calls that were sent before it, so the rest of a burst stays
+   * unsent. This many still keep a distant server busy.
+   */
+  private static final int CALLS_MAX = 1_000;
+
   private static final Duration DRAIN_INTERVAL = Duration.ofMillis(400);
 
   /** 50 KB/s. Socket buffers hide the progress of an upload, so it looks like a silent server. */
@@ -46,7 +52,7 @@ final class Link {
 
   /** Whether any call but a renewal must wait. */
   boolean isFull() {
-    return inFlight.size() >= Math.max(1, connection.streamsMax() - RESERVED_STREAMS);
+    return inFlight.size() >= Math.clamp(connection.streamsMax() - RESERVED_STREAMS, 1, CALLS_MAX);
   }
 
   /** Runs {@code dispatch} when a stream is free, or the traffic has moved. */
