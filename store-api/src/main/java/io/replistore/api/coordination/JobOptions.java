@@ -9,8 +9,8 @@ import java.time.Duration;
  * @param partitions from 1 to {@link PartitionGroup#COUNT_MAX}, to spread the job over the
  *     instances: each run calls the handler once for each partition, on its owner. With 0, one
  *     instance makes one call
- * @param catchUp how long after its due time a run may still start if a crash or an outage has
- *     prevented or interrupted it. Only the latest such run starts, and at most three times if it
+ * @param catchUp how long after its due time a run may still start if it was interrupted or
+ *     {@linkplain Schedule missed}. Only the latest such run starts, and at most three times if it
  *     keeps ending in a crash. Once two partitions have used up these attempts, no other partition
  *     catches up on that run. With zero, the run is reported as missed instead
  * @param runTimeout how long one call may take. The call is then interrupted and not repeated, and

@@ -27,13 +27,15 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Late and missed runs.</b> With fixed due times, these rules apply:
  *
  * <ul>
- *   <li>Runs that fall due during a graceful hand-over start late, in order.
- *   <li>If all instances are stopped for up to 5 minutes, the job makes one late run. A job that
- *       has a {@linkplain JobOptions#catchUp catch-up window}, or that reads {@link
+ *   <li>Runs that fall due during a hand-over or after a crash of the owner start late, in order.
+ *   <li>If the job has no owner for up to 5 minutes after a due time, the job makes one late run. A
+ *       job that has a {@linkplain JobOptions#catchUp catch-up window}, or that reads {@link
  *       JobRun#dueTime}, makes all of them.
- *   <li>Runs that fall due after a crash, during a longer stop, or during the previous run are
- *       missed. The latest one still starts if it is within the catch-up window. After a restore,
- *       the time since the backup counts as such a stop.
+ *   <li>Runs that fall due during a longer stop or during the previous run are missed. So are those
+ *       that the previous owner may have started without a record: it held the job for another 30
+ *       seconds, or the job is {@linkplain ScheduledJob frequent}. The latest one still starts if
+ *       it is within the catch-up window. After a restore, the time since the backup counts as such
+ *       a stop.
  *   <li>If the owner is paused for several due times, the latest run starts and the others are
  *       missed.
  * </ul>

@@ -62,8 +62,9 @@ public interface SessionRecipes {
    * name; see {@link ScheduledJob}. Does not wait for the store.
    *
    * @param name identifies the job and its records
-   * @throws InvalidArgumentException if {@code name} is empty, or the function of {@link
-   *     Schedule#of} does not return fixed due times
+   * @throws InvalidArgumentException if {@code name} is empty, or is that of an open job of this
+   *     session and namespace, or the function of {@link Schedule#of} does not return fixed due
+   *     times
    * @throws io.replistore.api.error.NotPermittedException if the store is read-only
    * @throws io.replistore.api.error.HoldLostException if the session has already ended
    * @throws io.replistore.api.error.StoreClosedException if the store is closed

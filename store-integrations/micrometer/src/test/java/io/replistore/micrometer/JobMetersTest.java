@@ -89,7 +89,7 @@ class JobMetersTest {
     new ReplistoreMetrics(store).bindTo(registry);
     ScheduledJob first = schedule(store, "settle");
     await().until(() -> ran("settle") == 1);
-    ScheduledJob second = schedule(store, "settle");
+    ScheduledJob second = store.coordination().openSession().schedule("settle", HOURLY, run -> {});
 
     first.close();
     assertThat(ran("settle")).isEqualTo(1);

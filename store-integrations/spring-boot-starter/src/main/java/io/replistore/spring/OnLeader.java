@@ -108,11 +108,11 @@ public @interface OnLeader {
   String value() default "";
 
   /**
-   * How long after its due time a run may still start if a crash or an outage has prevented or
-   * interrupted it, such as {@code "6h"} or {@code "PT6H"}. The value may contain placeholders.
-   * Only the latest such run starts, and at most three times if it keeps ending in a crash. By
-   * default the run is logged and counted as missed instead. This attribute needs
-   * {@code @Scheduled}.
+   * How long after its due time a run may still start if it was interrupted or {@linkplain
+   * io.replistore.api.coordination.Schedule missed}, such as {@code "6h"} or {@code "PT6H"}. The
+   * value may contain placeholders. Only the latest such run starts, and at most three times if it
+   * keeps ending in a crash. By default the run is logged and counted as missed instead. This
+   * attribute needs {@code @Scheduled}.
    *
    * <p>An interrupted run may have done some or all of its work, so make that idempotent with
    * {@link ScheduledRun#dueTime}.

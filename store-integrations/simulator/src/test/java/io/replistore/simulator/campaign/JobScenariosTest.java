@@ -3,6 +3,7 @@ package io.replistore.simulator.campaign;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.admin.JobSummary;
+import io.replistore.api.coordination.Coordination;
 import io.replistore.api.coordination.Schedule;
 import io.replistore.core.NeedsProcesses;
 import io.replistore.simulator.Simulated;
@@ -14,8 +15,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Semaphore;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Plain jobs whose ticks are too far apart for the mixed campaign. */
+@Simulated(seeds = 1)
 @NeedsProcesses
 class JobScenariosTest {
   private static final long PERIOD_SECONDS = 120;
@@ -23,7 +28,32 @@ class JobScenariosTest {
       Schedule.of(time ->
           Instant.ofEpochSecond((time.getEpochSecond() / PERIOD_SECONDS + 1) * PERIOD_SECONDS));
 
-  @Simulated(seeds = 1)
+  /** With the long TTL, the owner gives up on recording the start, and runs the tick anyway. */
+  @ParameterizedTest
+  @CsvSource({"15, false", "15, true", "60, false"})
+  void ownerIsPartitionedJustBeforeATick_thatTickRunsOnce_S13_1(int ttlSeconds, boolean isSole) {
+    Simulation simulation = Simulation.current();
+    SimulatedCluster cluster =
+        simulation.cluster(o -> o.config(c -> c.sessionTtl(Duration.ofSeconds(ttlSeconds))));
+    cluster.awaitHealthy();
+    Instant tick = Instant.ofEpochSecond(Instant.now().getEpochSecond() + 5);
+    Schedule once = Schedule.of(time -> time.isBefore(tick) ? tick : null);
+    List<Instant> runs = new ArrayList<>();
+    for (SimulatedMember member : cluster.members().subList(0, isSole ? 1 : 2)) {
+      Coordination recipes = member.store().coordination();
+      var _ = member.call(() -> recipes.schedule("j", once, run -> runs.add(run.dueTime())));
+      simulation.sleep(Duration.ofSeconds(1));
+    }
+
+    simulation.network().isolate(cluster.members().getFirst());
+    simulation.sleep(Duration.ofSeconds(ttlSeconds + 5));
+    simulation.network().heal();
+    simulation.sleep(Duration.ofSeconds(10));
+
+    assertThat(runs).hasSize(1);
+  }
+
+  @Test
   void tickKillsItsProcess_isLeftToTheOperatorAfterThreeAttempts(Simulation simulation) {
     List<String> dying = new ArrayList<>();
     List<Instant> attempts = new ArrayList<>();

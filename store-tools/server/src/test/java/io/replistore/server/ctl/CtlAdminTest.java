@@ -16,6 +16,9 @@ import io.replistore.api.coordination.Session;
 import io.replistore.api.coordination.SharedQueue;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.NeedsSockets;
+import io.replistore.core.internal.recipes.job.JobKeys;
+import io.replistore.core.internal.recipes.job.JobRecord;
+import io.replistore.core.internal.recipes.session.RecipeKind;
 import io.replistore.core.time.ManualTicker;
 import io.replistore.gateway.EtcdGateway;
 import io.replistore.gateway.GatewayAuth;
@@ -164,10 +167,14 @@ class CtlAdminTest {
     Schedule minutely = Schedule.every(Duration.ofMinutes(1));
     ScheduledJob plain = store.coordination().schedule("eu:$it's", minutely, run -> {});
     ScheduledJob whole = store.coordination().schedule("twin", minutely, run -> {});
-    ScheduledJob split =
-        store.coordination().schedule("twin", minutely, run -> {}, o -> o.partitions(1));
     clock.advance(Duration.ofMinutes(1));
-    List.of(plain, whole, split).forEach(ScheduledJob::close);
+    List.of(plain, whole).forEach(ScheduledJob::close);
+    // Release 0.8.0 ran a partitioned job of the same name beside it.
+    store
+        .kv()
+        .put(
+            JobKeys.record(RecipeKind.JOB.keys("group:job:twin:twin"), 0),
+            JobRecord.first(Instant.EPOCH).encode());
     clock.advance(Duration.ofMinutes(5));
 
     String word = "'election:job:eu:$it'\\''s:eu_$it'\\''s'";

@@ -55,12 +55,10 @@ public record JobRecord(
             || (last.outcome() == Outcome.INTERRUPTED && !next.isAfter(last.due())));
   }
 
-  /**
-   * Whether the run that was {@code due} has crashed too often. A run in progress counts as one.
-   */
-  public boolean isOutOfAttempts(Instant due) {
+  /** How often the run that was {@code due} has crashed. A run in progress counts as one. */
+  public int crashesAt(Instant due) {
     boolean isOpen = last != null && last.outcome() == Outcome.RUNNING;
-    return isLastDueAt(due) && failures.crashes() + (isOpen ? 1 : 0) >= ATTEMPTS_MAX;
+    return isLastDueAt(due) ? failures.crashes() + (isOpen ? 1 : 0) : 0;
   }
 
   public boolean isLastDueAt(Instant due) {

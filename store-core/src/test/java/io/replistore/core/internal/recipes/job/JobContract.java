@@ -1,6 +1,7 @@
 package io.replistore.core.internal.recipes.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.replistore.api.cluster.Alarm;
 import io.replistore.api.coordination.JobHandler;
@@ -8,6 +9,8 @@ import io.replistore.api.coordination.LeaderHandler;
 import io.replistore.api.coordination.LeaderWorker;
 import io.replistore.api.coordination.Schedule;
 import io.replistore.api.coordination.ScheduledJob;
+import io.replistore.api.coordination.Session;
+import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.core.internal.recipes.RecipeContract;
 import java.io.IOException;
 import java.time.Duration;
@@ -38,7 +41,11 @@ public abstract class JobContract extends RecipeContract {
   void schedule_ownerCloses_theOtherInstanceContinues() {
     ScheduledJob a = recipes().schedule("j", OFTEN, writing("a"));
     until(() -> calls.contains("a0"));
-    try (ScheduledJob b = recipes().schedule("j", OFTEN, writing("b"))) {
+    assertThatThrownBy(() -> recipes().schedule("j", OFTEN, writing("b"), o -> o.partitions(2)))
+        .isInstanceOf(InvalidArgumentException.class)
+        .hasMessageContainingAll("an open job", "another name", ": j");
+    try (Session other = recipes().openSession();
+        ScheduledJob b = other.schedule("j", OFTEN, writing("b"))) {
       awaitQueue("election/job:j", 2);
       assertThat(calls).containsOnly("a0");
 
@@ -56,8 +63,9 @@ public abstract class JobContract extends RecipeContract {
 
   @Test
   void schedule_partitions_areSharedByTheInstances() {
-    try (ScheduledJob a = recipes().schedule("j", OFTEN, writing("a"), o -> o.partitions(2));
-        ScheduledJob b = recipes().schedule("j", OFTEN, writing("b"), o -> o.partitions(2))) {
+    try (Session other = recipes().openSession();
+        ScheduledJob a = recipes().schedule("j", OFTEN, writing("a"), o -> o.partitions(2));
+        ScheduledJob b = other.schedule("j", OFTEN, writing("b"), o -> o.partitions(2))) {
       until(() -> calls.containsAll(List.of("a0", "b1")) || calls.containsAll(List.of("a1", "b0")));
     }
     assertThat(calls).noneMatch(call -> call.endsWith("fenced"));
@@ -74,7 +82,8 @@ public abstract class JobContract extends RecipeContract {
       until(() -> store().status().alarms().contains(Alarm.RECIPE_BLOCKED));
       assertThat(store().cluster().localHealth().reason()).contains("no space left on device");
 
-      try (ScheduledJob b = recipes().schedule("j", OFTEN, writing("b"))) {
+      try (Session other = recipes().openSession();
+          ScheduledJob b = other.schedule("j", OFTEN, writing("b"))) {
         until(() -> calls.contains("b0"));
       }
     }

@@ -60,6 +60,7 @@ final class PlainJob implements ScheduledJob, OpenWork.Work {
   private final Ownership ownership;
   private final DaemonPool thread;
   private final JobRunner runner;
+  private final Runnable onStop;
   private final Function<PlainJob, CompletableFuture<?>> onEnded;
   private final AtomicBoolean isStopping = new AtomicBoolean();
 
@@ -77,6 +78,7 @@ final class PlainJob implements ScheduledJob, OpenWork.Work {
       Schedule schedule,
       JobHandler handler,
       JobOptions options,
+      Runnable onStop,
       Function<PlainJob, CompletableFuture<?>> onEnded) {
     JobHost host = instance.host();
     JobScope scope =
@@ -94,6 +96,7 @@ final class PlainJob implements ScheduledJob, OpenWork.Work {
     this.id = JobStore.idOf(scope, shown);
     this.handler = handler;
     this.options = options;
+    this.onStop = onStop;
     this.onEnded = onEnded;
     this.registry = new JobRegistry(() -> host);
     this.ownership = registry.of(scope);
@@ -204,6 +207,7 @@ final class PlainJob implements ScheduledJob, OpenWork.Work {
     if (!isStopping.compareAndSet(false, true)) {
       return false;
     }
+    onStop.run();
     registry.stop(() -> {});
     var _ = ownership.left().whenComplete((none, e) -> left.complete(null));
     return true;

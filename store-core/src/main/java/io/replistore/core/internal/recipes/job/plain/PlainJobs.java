@@ -16,12 +16,15 @@ import io.replistore.core.internal.recipes.job.ownership.JobSite;
 import io.replistore.core.internal.recipes.job.ownership.JobThreads;
 import io.replistore.core.internal.recipes.job.schedule.JobStore;
 import io.replistore.core.internal.recipes.runtime.ManagedWork;
+import io.replistore.core.internal.recipes.session.BoundSession;
+import io.replistore.core.internal.recipes.session.SessionLease;
 import io.replistore.core.internal.recipes.session.SessionRegistry;
 import io.replistore.core.internal.recipes.session.SessionSource;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -31,18 +34,31 @@ import java.util.stream.Stream;
 
 /**
  * The jobs that the application has scheduled on one store. The jobs of one session share a {@link
- * JobHost}, and so a name. A job that is scheduled twice needs a second host, because the two then
- * compete like instances. Thread-safe.
+ * JobHost}, and so a name. A job whose namesake is still draining needs a second host, because the
+ * two then compete like instances. Thread-safe.
  */
 public final class PlainJobs {
   @GuardedBy("this")
   private final List<Instance> instances = new ArrayList<>();
+
+  /** The jobs that have not begun to stop. */
+  private final Set<Identity> scheduled = ConcurrentHashMap.newKeySet();
 
   private final Set<PlainJob> open = ConcurrentHashMap.newKeySet();
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
   /** A host, and the names of its jobs. It is closed with the last one. */
   record Instance(SessionSource sessions, JobHost host, JobStore store, Set<String> names) {}
+
+  /** {@code session} is empty for the default session. */
+  private record Identity(Bytes namespace, Optional<SessionLease> session, String name) {
+    static Identity of(SessionSource sessions, String name) {
+      return new Identity(
+          sessions.store().prefix(),
+          sessions instanceof BoundSession own ? Optional.of(own.sessionLease()) : Optional.empty(),
+          name);
+    }
+  }
 
   private PlainJobs() {}
 
@@ -86,11 +102,20 @@ public final class PlainJobs {
       JobHandler handler,
       JobOptions options,
       boolean isRestart) {
+    Identity identity = Identity.of(sessions, name);
+    if (!scheduled.add(identity)) {
+      throw new InvalidArgumentException(
+          "name",
+          name,
+          "belongs to an open job of this session and namespace, and only one of them would run; close that job first, or choose another name");
+    }
+    Runnable onStop = () -> scheduled.remove(identity);
     Instance instance = acquire(recipes, sessions, name);
     PlainJob job;
     try {
-      job = new PlainJob(instance, name, schedule, handler, options, this::onEnded);
+      job = new PlainJob(instance, name, schedule, handler, options, onStop, this::onEnded);
     } catch (Throwable e) {
+      onStop.run();
       var _ = release(instance, name);
       throw e;
     }
@@ -113,15 +138,10 @@ public final class PlainJobs {
             JobThreads.of(sessions.context()),
             ElectionEvents.NONE,
             JobHost.undecidedWaitFor(sessions.registry().defaults().ttl()));
-    JobStore store = JobStore.plain(host, id -> isDeclared(sessions, id));
+    JobStore store = JobStore.plain(host);
     Instance added = new Instance(sessions, host, store, new HashSet<>(Set.of(name)));
     instances.add(added);
     return added;
-  }
-
-  private synchronized boolean isDeclared(SessionSource sessions, String id) {
-    return instances.stream()
-        .anyMatch(one -> one.sessions().equals(sessions) && one.store().isDeclared(id));
   }
 
   private CompletableFuture<?> onEnded(PlainJob job) {

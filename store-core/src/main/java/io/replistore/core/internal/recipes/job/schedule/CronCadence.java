@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * every instance.
  */
 final class CronCadence extends Cadence {
-  /** A job that has no owner for longer is in an outage, and no longer in a deployment. */
+  /** A job that has no owner for longer is in an outage, and not in a deployment or a failover. */
   static final Duration HAND_OVER_MAX = Duration.ofMinutes(5);
 
   /** Clocks may differ by this much, or by one period, without repeating a tick. */
@@ -112,7 +112,10 @@ final class CronCadence extends Cadence {
     // A tick that was already due stays owed, even if the schedule has changed.
     Instant next =
         record.next().isAfter(record.updated()) ? after(coveredUntil(record)) : record.next();
-    if (record.isReleased() && !now.isAfter(record.updated().plus(HAND_OVER_MAX))) {
+    // The time of a crash is unknown, but the owner has missed nothing before its next tick.
+    boolean isOwed = takeover.isNextUnstarted() && !record.next().isAfter(now);
+    Instant ownedUntil = isOwed ? Times.max(record.updated(), next) : record.updated();
+    if ((isOwed || record.isReleased()) && !now.isAfter(ownedUntil.plus(HAND_OVER_MAX))) {
       // As in Spring, one late run follows a pause. Only catchUp asks for more.
       boolean owesEachTick = takeover.from() != Takeover.From.PAUSE || !catchUp.isZero();
       return NextRun.at(next).asBacklog(owesEachTick && !next.isAfter(now));

@@ -5,7 +5,6 @@ import io.replistore.api.internal.Log;
 import io.replistore.api.internal.MessageText;
 import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.time.LogThrottle;
-import io.replistore.core.internal.recipes.job.JobRecord;
 import io.replistore.core.internal.recipes.job.ownership.JobHost;
 import io.replistore.core.internal.recipes.job.ownership.JobScope;
 import io.replistore.core.internal.recipes.runtime.BlockedRecipes;
@@ -98,13 +97,13 @@ public final class JobEvents {
     failure = cause == null ? null : "keeps failing on this instance: " + cause;
   }
 
-  void onOutOfAttempts(Instant due) {
+  void onOutOfAttempts(Instant due, int attempts) {
     log.warn(
         "a run is not repeated, because it may be what kills its instances; rerun it once that is"
             + " fixed {} due={} attempts={}",
         job,
         due,
-        JobRecord.ATTEMPTS_MAX);
+        attempts);
   }
 
   void onEnded(Throwable cause) {

@@ -34,7 +34,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
 
 /** The keys of the scheduled jobs in one store. Thread-safe. */
 public final class JobStore {
@@ -51,7 +50,6 @@ public final class JobStore {
 
   private final JobHost host;
   private final boolean isPlain;
-  private final Predicate<String> isDeclaredBySibling;
   private final InstanceStates instances;
 
   /** The number of partitions of each job of this instance, by ID. */
@@ -61,20 +59,15 @@ public final class JobStore {
 
   /** For the jobs of the Spring Boot starter. */
   public JobStore(JobHost host) {
-    this(host, /* isPlain= */ false, id -> false);
+    this(host, /* isPlain= */ false);
   }
 
-  /**
-   * For plain jobs. Their host may have the same name as that of the starter.
-   *
-   * @param isDeclaredBySibling whether a host with the same sessions has the job with that ID
-   */
-  public static JobStore plain(JobHost host, Predicate<String> isDeclaredBySibling) {
-    return new JobStore(host, /* isPlain= */ true, isDeclaredBySibling);
+  /** For plain jobs. Their host may have the same name as that of the starter. */
+  public static JobStore plain(JobHost host) {
+    return new JobStore(host, /* isPlain= */ true);
   }
 
-  private JobStore(JobHost host, boolean isPlain, Predicate<String> isDeclaredBySibling) {
-    this.isDeclaredBySibling = isDeclaredBySibling;
+  private JobStore(JobHost host, boolean isPlain) {
     this.isPlain = isPlain;
     this.host = host;
     this.instances = new InstanceStates(host, isPlain ? "plain" : "state");
@@ -98,14 +91,6 @@ public final class JobStore {
   RecipeKeys declare(String id, int count) {
     declared.put(id, count);
     return RecipeKind.JOB.keys(id);
-  }
-
-  public boolean isDeclared(String id) {
-    return declared.containsKey(id);
-  }
-
-  boolean isDeclaredBySibling(String id) {
-    return isDeclaredBySibling.test(id);
   }
 
   /** The job has ended on this instance, so its records may expire. */

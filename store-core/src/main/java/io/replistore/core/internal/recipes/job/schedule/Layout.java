@@ -48,7 +48,6 @@ final class Layout {
   private static final Duration REPLACED_AFTER = Duration.ofDays(1);
 
   private final JobHost host;
-  private final JobStore store;
   private final JobScope scope;
   private final RecipeKeys keys;
   private final Cadence cadence;
@@ -101,7 +100,6 @@ final class Layout {
   Layout(JobSetup setup, RecipeKeys keys, Cadence cadence) {
     this.host = setup.ownership().host();
     this.scope = setup.ownership().scope();
-    this.store = setup.store();
     this.keys = keys;
     this.cadence = cadence;
     JobScope other = scope.ofOtherKind();
@@ -114,7 +112,7 @@ final class Layout {
     // With any other than the oldest, two new layouts could each wait for the other.
     Hold hold =
         Collections.min(holds, Comparator.comparingLong(one -> one.fenced().token().value()));
-    if (rival != null && !store.isDeclaredBySibling(rival.id())) {
+    if (rival != null) {
       try {
         return claimFrom(rival, hold);
       } catch (NotPermittedException e) {

@@ -25,6 +25,9 @@ final class PartitionSchedule {
   /** The last run that the store is known to have. */
   private @Nullable LastRun storedRun;
 
+  /** The previous record, if the last change was the start of a run. */
+  private @Nullable JobRecord beforeStart;
+
   private long writes;
 
   /** The value of {@link #writes} when the stored record was last deleted or kept as outdated. */
@@ -108,7 +111,26 @@ final class PartitionSchedule {
 
   void changed(JobRecord next) {
     record = next;
+    beforeStart = null;
     isDirty = true;
+  }
+
+  void started(JobRecord next) {
+    JobRecord before = record;
+    changed(next);
+    beforeStart = before;
+  }
+
+  /**
+   * Forgets the start of a call that was never made, if the hold is lost. The next tenure of this
+   * instance then owes that run, as another instance would.
+   */
+  boolean undoStart(Instant due) {
+    if (beforeStart == null || hold.isHeld() || !record.isLastDueAt(due)) {
+      return false;
+    }
+    changed(beforeStart);
+    return true;
   }
 
   void writeRequested() {

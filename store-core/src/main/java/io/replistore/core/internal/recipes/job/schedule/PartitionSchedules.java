@@ -205,8 +205,10 @@ final class PartitionSchedules {
     isReading = false;
     Instant now = now();
     Instant newest = now;
+    int attempts = cadence.catchUp.isZero() ? 1 : JobRecord.ATTEMPTS_MAX;
     Set<Instant> fatal = new TreeSet<>();
     List<PartitionSchedule> adopted = new ArrayList<>();
+    List<PartitionSchedule> lateAfterCrash = new ArrayList<>();
     for (Hold hold : holds) {
       if (!isClosed && ownership.admits(hold)) {
         Takeover takeover =
@@ -219,7 +221,8 @@ final class PartitionSchedules {
         JobRecord before = Objects.requireNonNullElse(takeover.record(), JobRecord.first(now));
         newest = Times.max(newest, before.updated());
         NextRun plan = cadence.resume(takeover);
-        if (plan.isCatchingUp() && found.isFatal(before, plan.due())) {
+        boolean isLate = plan.isCatchingUp() || (plan.isBacklog() && !before.isReleased());
+        if (isLate && found.isFatal(before, plan.due(), attempts)) {
           fatal.add(plan.due());
           plan = plan.skippedFor(cadence.following(plan.due(), now));
         }
@@ -227,10 +230,13 @@ final class PartitionSchedules {
         if (takeover.followsDowntime() && partition.plan().isBacklog() && !keepsEachTick()) {
           partition.downtimeFound(before, now);
         }
+        if (plan.isBacklog() && !before.isReleased()) {
+          lateAfterCrash.add(partition);
+        }
         adopted.add(partition);
       }
     }
-    fatal.forEach(events::onOutOfAttempts);
+    fatal.forEach(due -> events.onOutOfAttempts(due, attempts));
     if (newest.isAfter(now.plus(CronCadence.SKEW_MAX))) {
       events.onRecordFromFuture(newest);
     }
@@ -242,9 +248,17 @@ final class PartitionSchedules {
     var _ =
         writeAll(adopted)
             .thenRun(() -> {
+              lateAfterCrash.stream().filter(one -> one.writes() == 0).forEach(this::skipBacklog);
               adopted.forEach(PartitionSchedule::adopted);
               onAdopted.run();
             });
+  }
+
+  /** A store that rejects this owner's record may have rejected the starts of the previous one. */
+  private void skipBacklog(PartitionSchedule partition) {
+    NextRun next = cadence.afterDowntime(partition.plan(), now());
+    partition.changed(partition.record().withNext(next.due(), now()));
+    plan(partition, next, "the store rejects records, so the previous owner may have run these");
   }
 
   private PartitionSchedule adopt(
@@ -323,8 +337,8 @@ final class PartitionSchedules {
     }
     Instant now = now();
     LastRun run = new LastRun(due, now, null, Outcome.RUNNING, host.name());
-    return save(
-        partition, partition.record().withLast(run).withNext(cadence.following(due, now), now));
+    partition.started(partition.record().withLast(run).withNext(cadence.following(due, now), now));
+    return writeUnlessSampled(partition);
   }
 
   void end(PartitionSchedule partition, Instant due, Outcome outcome) {
@@ -358,6 +372,10 @@ final class PartitionSchedules {
 
   private CompletableFuture<Boolean> save(PartitionSchedule partition, JobRecord record) {
     partition.changed(record);
+    return writeUnlessSampled(partition);
+  }
+
+  private CompletableFuture<Boolean> writeUnlessSampled(PartitionSchedule partition) {
     return isSampled() ? CompletableFuture.completedFuture(true) : writer.write(partition);
   }
 

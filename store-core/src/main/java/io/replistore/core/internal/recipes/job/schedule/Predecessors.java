@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 
 /** What the store says about the previous owners of a job, read once for all new holds. */
 final class Predecessors {
+  /** A restore advances the revision by more than this, also that of etcd if done as advised. */
+  private static final long RESTORE_REVISIONS_MIN = 1_000_000_000;
+
   private final String id;
   private final RecipeKeys keys;
   private final Ownership ownership;
@@ -29,8 +32,8 @@ final class Predecessors {
   private final Map<Integer, OtherOwners.Predecessor> seen = new HashMap<>();
   private final Map<String, InstanceStates.State> states = new HashMap<>();
 
-  /** For each partition that is out of attempts, the due time. */
-  private final List<Instant> fatalRuns = new ArrayList<>();
+  /** The records whose last run has crashed. */
+  private final List<JobRecord> crashed = new ArrayList<>();
 
   private final Instant acquired;
   private Map<Integer, JobRecord> current = Map.of();
@@ -60,8 +63,8 @@ final class Predecessors {
     current = StoredJob.of(records.values().stream()).records();
     for (JobRecord record : current.values()) {
       LastRun last = record.last();
-      if (last != null && record.isOutOfAttempts(last.due())) {
-        fatalRuns.add(last.due());
+      if (last != null && record.crashesAt(last.due()) > 0) {
+        crashed.add(record);
       }
     }
     isAlwaysRecorded = store.isPlain();
@@ -69,11 +72,12 @@ final class Predecessors {
   }
 
   /**
-   * Whether the run that was {@code due} must be left to an operator: it keeps crashing for this
-   * partition, or has done so for two others, and so would for all.
+   * Whether the run that was {@code due} must be left to an operator: it has crashed in all its
+   * {@code attempts} for this partition, or for two others, and so would for all.
    */
-  boolean isFatal(JobRecord own, Instant due) {
-    return own.isOutOfAttempts(due) || fatalRuns.stream().filter(due::equals).count() >= 2;
+  boolean isFatal(JobRecord own, Instant due, int attempts) {
+    return own.crashesAt(due) >= attempts
+        || crashed.stream().filter(one -> one.crashesAt(due) >= attempts).count() >= 2;
   }
 
   long revisionOf(Hold hold) {
@@ -110,7 +114,9 @@ final class Predecessors {
       lag = Duration.ZERO;
     }
     Duration released = record != null && record.isReleased() ? ageOf(record, other, now) : null;
-    boolean followsDowntime = released != null && !stoodBy(released);
+    boolean followsDowntime =
+        record != null
+            && !stoodBy(released != null ? released : Duration.between(record.next(), now));
     // A job that is scheduled again, as after a refresh of its bean, finds a record of this hold.
     boolean isFirstTenure = former == null && lastToken != hold.fenced().token().value();
     Takeover.From from = Takeover.From.RECORDING;
@@ -128,7 +134,20 @@ final class Predecessors {
     if (other != null && stateOf(other).isSwitchedOff(id)) {
       switchedOffUntil = Times.max(switchedOffUntil, now.minus(other.goneFor()));
     }
-    return new Takeover(record, from, vacant, followsDowntime, switchedOffUntil, lag, now);
+    boolean isNextUnstarted =
+        record != null && sampling.isZero() && isUnstarted(record.next(), hold, other);
+    return new Takeover(
+        record, from, vacant, followsDowntime, isNextUnstarted, switchedOffUntil, lag, now);
+  }
+
+  /**
+   * An owner records a start before it calls the job. But it calls the job anyway when it has tried
+   * that for too long, and a restore loses records.
+   */
+  private boolean isUnstarted(Instant due, Hold hold, OtherOwners.@Nullable Predecessor other) {
+    return hold.fenced().token().value() - revisionOf(hold) < RESTORE_REVISIONS_MIN
+        && (other == null
+            || acquired.minus(other.goneFor()).isBefore(due.plus(RecordWriter.RETRY_TIMEOUT)));
   }
 
   /** The time since a release. Clocks decide only if that owner was not observed. */
@@ -139,7 +158,7 @@ final class Predecessors {
         : Duration.between(released.updated(), now);
   }
 
-  /** Whether this instance could take over at a release that long {@code ago}. */
+  /** Whether this instance could take over that long {@code ago}. */
   private boolean stoodBy(Duration ago) {
     return ago.compareTo(ownership.joinedFor()) <= 0
         && ago.compareTo(ownership.host().undecidedWait()) <= 0;

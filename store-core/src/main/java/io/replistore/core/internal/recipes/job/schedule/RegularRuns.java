@@ -56,6 +56,9 @@ final class RegularRuns implements RunListener {
   @Override
   public void onEnd(PartitionSchedule partition, Instant due, Outcome outcome, boolean wasCalled) {
     host.post(() -> {
+      if (!wasCalled && partition.undoStart(due)) {
+        return;
+      }
       partitions.end(partition, due, outcome);
       if (outcome == Outcome.INTERRUPTED && partition.record().isLastDueAt(due)) {
         Instant now = partitions.now();

@@ -9,7 +9,9 @@ import org.jspecify.annotations.Nullable;
  * What a new owner knows about a job for one partition.
  *
  * @param vacantSince since when this instance has been ready, and has seen no other owner
- * @param followsDowntime whether the job was released while no instance stood by
+ * @param followsDowntime whether no instance stood by when the job lost its owner
+ * @param isNextUnstarted whether no owner can have started the next run of the record, even if the
+ *     record was not released
  * @param switchedOffUntil until when the job was disabled or paused; the epoch if it was not
  * @param recordLag for how long after the record its owner may have started runs without writing
  */
@@ -18,6 +20,7 @@ record Takeover(
     Takeover.From from,
     Instant vacantSince,
     boolean followsDowntime,
+    boolean isNextUnstarted,
     Instant switchedOffUntil,
     Duration recordLag,
     Instant now) {

@@ -90,23 +90,18 @@ class JobLayoutTest extends PlainJobFixture {
     assertThat(problems()).isEmpty();
   }
 
-  @Test
-  void oneNameWithAndWithoutPartitions_inOneProgram_bothRun() {
-    store.coordination().schedule("j", MINUTELY, noting("a"));
-    store.coordination().schedule("j", MINUTELY, noting("b"), o -> o.partitions(2));
-
-    minutes(2);
-
-    assertThat(runs).containsExactlyInAnyOrder("a1", "b1", "b1", "a2", "b2", "b2");
-    assertThat(admin.jobs().items()).hasSize(2);
-  }
-
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void oneNameWithAndWithoutPartitions_haveCoexisted_bothContinueInAnyInstance(boolean stopsBoth) {
-    Session both = instance();
-    ScheduledJob whole = both.schedule("j", MINUTELY, noting("a"));
-    ScheduledJob divided = both.schedule("j", MINUTELY, noting("a"), o -> o.partitions(2));
+    // Release 0.8.0 ran both on one session, and so wrote their records in turns.
+    JobRecord first =
+        JobRecord.first(Instant.EPOCH).withNext(Instant.ofEpochSecond(60), Instant.EPOCH);
+    for (int partition = 0; partition < 2; partition++) {
+      putRecord("election:job:j:j", 0, first.released(Instant.EPOCH));
+      putRecord("group:job:j:j", partition, first.adopted(1, 2, Instant.EPOCH));
+    }
+    ScheduledJob whole = instance().schedule("j", MINUTELY, noting("a"));
+    ScheduledJob divided = instance().schedule("j", MINUTELY, noting("a"), o -> o.partitions(2));
     minutes(1);
     whole.close();
     minutes(1);

@@ -19,9 +19,11 @@ import io.replistore.api.coordination.Session;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.NotPermittedException;
+import io.replistore.core.Backup;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.internal.recipes.session.RecipeKind;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalTime;
@@ -40,6 +42,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -211,6 +214,23 @@ class PlainJobTest extends PlainJobFixture {
     assertThat(summary().failures()).isEmpty();
   }
 
+  @Test
+  void restore_soonAfterTheBackup_repeatsNoTick_S13_1(@TempDir Path directory) {
+    ScheduledJob a = instance().schedule("j", MINUTELY, noting("a"));
+    minutes(1);
+    store.maintenance().backup(directory.resolve("backup"));
+    minutes(2);
+    a.close();
+
+    Backup backup = Backup.open(directory.resolve("backup"));
+    try (ReplicatedStore restored = InMemoryStore.restore(backup, o -> o, o -> o.ticker(clock))) {
+      restored.coordination().schedule("j", MINUTELY, noting("b"));
+      minutes(1);
+    }
+
+    assertThat(runs).containsExactly("a1", "a2", "a3", "b4");
+  }
+
   /** An instance that dies in the middle of its run. */
   private void startFatal(String name, Schedule schedule) {
     Session session = instance();
@@ -361,8 +381,9 @@ class PlainJobTest extends PlainJobFixture {
     assertThat(store.coordination().partitions("job:j", 4).owners()).isEqualTo(owners);
   }
 
-  @Test
-  void runKillsItsInstanceInEveryPartition_isGivenUpAfterTwoPartitions() {
+  @ParameterizedTest
+  @CsvSource({"6, 6", "0, 2"})
+  void runKillsItsInstanceInEveryPartition_isGivenUpAfterTwoPartitions(int catchUp, int deaths) {
     for (int restart = 0; restart < 20; restart++) {
       Session session = instance();
       JobHandler fatal =
@@ -371,12 +392,13 @@ class PlainJobTest extends PlainJobFixture {
             session.close();
           };
       ScheduledJob job =
-          session.schedule("j", NIGHTLY, fatal, o -> CATCH_UP.apply(o).partitions(16));
+          session.schedule(
+              "j", NIGHTLY, fatal, o -> o.catchUp(Duration.ofHours(catchUp)).partitions(16));
       minutes(restart == 0 ? 121 : 1);
       job.close();
     }
 
-    assertThat(runs).hasSize(6).containsOnly("partition 0", "partition 1");
+    assertThat(runs).hasSize(deaths).containsOnly("partition 0", "partition 1");
     assertThat(summary().failures()).isNotEmpty();
   }
 
@@ -426,6 +448,41 @@ class PlainJobTest extends PlainJobFixture {
     assertThatThrownBy(() -> store.readOnly().coordination().schedule("j", NIGHTLY, run -> {}))
         .isInstanceOf(NotPermittedException.class);
     assertThat(store.kv().range(KeyRange.all()).keyValues()).isEmpty();
+  }
+
+  @Test
+  void schedule_nameOfAnOpenJob_isRejectedOnlyInItsNamespaceAndSession() {
+    ScheduledJob first = store.namespace("/a/").coordination().schedule("j", MINUTELY, noting("a"));
+    store.namespace("/b/").coordination().schedule("j", MINUTELY, noting("b"));
+    Coordination again = store.namespace("/a/").coordination();
+    Session own = instance();
+    own.schedule("j", MINUTELY, noting("c"));
+
+    assertThatThrownBy(() -> again.schedule("j", NIGHTLY, noting("x")))
+        .isInstanceOf(InvalidArgumentException.class);
+    assertThatThrownBy(() -> own.schedule("j", NIGHTLY, noting("x")))
+        .isInstanceOf(InvalidArgumentException.class);
+    minutes(1);
+    first.close();
+    again.schedule("j", MINUTELY, noting("d"));
+    minutes(1);
+
+    assertThat(runs).containsExactlyInAnyOrder("a1", "b1", "c1", "d2", "b2", "c2");
+  }
+
+  @Test
+  void schedule_fromTheRunOfAJobThatItHasClosed_replacesThatJob() {
+    AtomicReference<ScheduledJob> first = new AtomicReference<>();
+    JobHandler replace =
+        run -> {
+          first.get().close();
+          store.coordination().schedule("j", MINUTELY, noting("b"));
+        };
+    first.set(store.coordination().schedule("j", MINUTELY, replace));
+
+    minutes(3);
+
+    assertThat(runs).containsExactly("b2", "b3");
   }
 
   @Test

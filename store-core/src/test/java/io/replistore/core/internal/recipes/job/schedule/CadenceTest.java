@@ -55,7 +55,8 @@ class CadenceTest {
   }
 
   private static NextRun resume(Cadence cadence, JobRecord record, From from, String now) {
-    return cadence.resume(new Takeover(record, from, at(now), false, Instant.EPOCH, NONE, at(now)));
+    return cadence.resume(
+        new Takeover(record, from, at(now), false, true, Instant.EPOCH, NONE, at(now)));
   }
 
   private static int missed(NextRun plan) {
@@ -70,8 +71,9 @@ class CadenceTest {
           hand-over between ticks,        SUCCEEDED,   01:30,    01:31,       0,       02:00,       0
           hand-over across a tick,        SUCCEEDED,   01:59,    02:02,       0,       02:00,       0
           hand-over of a delayed tick,    SUCCEEDED,   02:40,    02:41,       0,       02:00,       0
-          stopped for long,               SUCCEEDED,   01:59,    02:05,       0,       03:00,       1
-          crash,                          SUCCEEDED,   ,         02:01,       0,       03:00,       1
+          stopped for long,               SUCCEEDED,   01:59,    02:06,       0,       03:00,       1
+          crash,                          SUCCEEDED,   ,         02:05,       0,       02:00,       0
+          crash without a successor,      SUCCEEDED,   ,         02:06,       0,       03:00,       1
           crash with catchUp,             SUCCEEDED,   ,         02:30,       30,      02:00,       0
           too late for catchUp,           SUCCEEDED,   ,         02:31,       30,      03:00,       1
           outage or restore,              SUCCEEDED,   ,         09:20,       600,     09:00,       7
@@ -133,12 +135,23 @@ class CadenceTest {
             From.RECORDING,
             now,
             false,
+            false,
             Instant.EPOCH,
             isReleased ? NONE : Duration.ofSeconds(10),
             now);
 
     assertThat(new CronCadence(ticks, now, NONE).resume(takeover).due())
         .isEqualTo(tick.plusSeconds(dueSeconds));
+  }
+
+  @Test
+  void cron_crashedOwnerMayHaveStartedTheTick_missesIt() {
+    Instant now = at("02:01");
+    Takeover unsure =
+        new Takeover(
+            ran(Outcome.SUCCEEDED), From.RECORDING, now, false, false, Instant.EPOCH, NONE, now);
+
+    assertThat(cron(HOURLY, "UTC", NONE).resume(unsure).due()).isEqualTo(at("03:00"));
   }
 
   @Test
