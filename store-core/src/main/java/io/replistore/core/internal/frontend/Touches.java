@@ -28,6 +28,11 @@ public final class Touches {
   /** The other bits of a substitute's ID. The value is arbitrary, but must never change. */
   private static final long SUBSTITUTE = 0x3A7E51;
 
+  /** The bits of a revision that fit into an ID. */
+  private static final long REVISION_MASK = (1L << 46) - 1;
+
+  private static final long DISTANCE_MAX = 1L << 30;
+
   /** The lease that a put with a TTL has given a key. */
   public record OwnLease(LeaseId id, Duration ttl) {}
 
@@ -43,10 +48,18 @@ public final class Touches {
     return id.value() >>> RANDOM_BITS == SUBSTITUTE;
   }
 
-  /** Whether {@code id} is the {@code MvccWriter.numberOfNextChange} of one of these revisions. */
+  /**
+   * Whether {@code id} is the {@code MvccWriter.numberOfNextChange} of one of these revisions. It
+   * must be near the first or the last, because a restore skips so many revisions that a random ID
+   * would often match.
+   */
   public static boolean isGrantedBetween(LeaseId id, long firstRevision, long lastRevision) {
-    long revision = (id.value() ^ (1L << 62)) >>> 16;
-    return revision >= firstRevision && revision <= lastRevision;
+    long revision = id.value() >>> 16;
+    long distance =
+        Math.min(
+            (revision - firstRevision) & REVISION_MASK, (lastRevision - revision) & REVISION_MASK);
+    return id.value() >>> 62 == 1
+        && distance <= Math.min(lastRevision - firstRevision, DISTANCE_MAX);
   }
 
   /** The keys whose TTL {@code request} may renew. */

@@ -15,6 +15,7 @@ import io.replistore.core.Backup;
 import io.replistore.core.BackupArchive;
 import io.replistore.core.BackupFolder;
 import io.replistore.core.InMemoryStore;
+import io.replistore.core.internal.frontend.Touches;
 import io.replistore.core.internal.store.backup.format.BackedUpLease;
 import io.replistore.core.internal.store.backup.format.BackupContents;
 import io.replistore.core.internal.store.backup.format.BackupHeaders;
@@ -106,6 +107,34 @@ class RestoredLeasesTest {
       assertThat(restored.kv().get("login").exists()).isTrue();
       clock.advance(MINUTE.plus(MINUTE));
       assertThat(restored.kv().get("login").exists()).isFalse();
+    }
+  }
+
+  @Test
+  void touch_ofAKeyThatIsOlderThanARestore_keepsAnOrdinaryLease_S2_10() {
+    LeaseId lease = LeaseId.of(0x4123_4567_89AB_CDEFL); // resembles a revision that is skipped
+    store.leases().grant(lease, DAY);
+    Revision put = store.kv().put("worker", "1", o -> o.lease(lease)).revision();
+    try (ReplicatedStore restored = restore(backup(store, "file"), put)) {
+      restored.kv().touch("worker", o -> o);
+      restored.kv().touch("worker", o -> o);
+
+      assertThat(restored.kv().get("worker").keyValue().lease()).isEqualTo(lease);
+    }
+  }
+
+  @Test
+  void touch_atARevisionOf16Digits_recognizesTheTtlByItsId() {
+    putForADay("login");
+    try (ReplicatedStore restored =
+        InMemoryStore.restore(
+            Backup.open(backup(store, "file")),
+            o -> o.beyond(Revision.of(1_700_000_000_000_000L)),
+            o -> o.ticker(clock))) {
+      long now = restored.kv().touch("login", o -> o).revision().value();
+      LeaseId renewed = restored.kv().get("login").keyValue().lease();
+
+      assertThat(Touches.isGrantedBetween(renewed, now, now)).as("as a client does").isTrue();
     }
   }
 
