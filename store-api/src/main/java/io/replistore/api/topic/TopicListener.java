@@ -33,7 +33,7 @@ public interface TopicListener<T> {
 
   /**
    * Called for a message that cannot be decoded and is skipped, before the other messages of the
-   * same batch are delivered. By default it reports the message to {@link #onGap}. Throw {@code
+   * same revision are delivered. By default it reports the message to {@link #onGap}. Throw {@code
    * failure} to end the subscription instead.
    */
   default void onUndecodable(UndecodableException failure, Revision revision) {
