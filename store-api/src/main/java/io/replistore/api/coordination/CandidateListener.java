@@ -50,9 +50,7 @@ public interface CandidateListener {
    * unreachable.
    *
    * @param cause such as a {@link io.replistore.api.error.NoSpaceException} or a missing
-   *     permission. The candidate keeps retrying until it is closed, unless the store has failed.
-   *     Joining again with an equal value and the same class of listener replaces a candidate that
-   *     was denied
+   *     permission. The candidate keeps retrying until it is closed, unless the store has failed
    */
   default void onJoinRejected(StoreException cause) {}
 }

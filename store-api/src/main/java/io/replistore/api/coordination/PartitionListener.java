@@ -47,9 +47,7 @@ public interface PartitionListener {
    * for a series of equal rejections.
    *
    * @param cause such as a {@link io.replistore.api.error.PartitionCountMismatchException}, a full
-   *     store or a missing permission. The participant keeps retrying until it is closed. Joining
-   *     again with an equal value and the same class of listener replaces a participant that was
-   *     denied
+   *     store or a missing permission. The participant keeps retrying until it is closed
    */
   default void onJoinRejected(StoreException cause) {}
 }

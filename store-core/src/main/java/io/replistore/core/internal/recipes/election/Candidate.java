@@ -36,7 +36,6 @@ import io.replistore.core.internal.recipes.session.SessionSource;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -130,8 +129,6 @@ final class Candidate implements Candidacy, RecipeLoop.Recipe, OpenWork.Work {
 
   /** Joins the election: with an open session at once, so in call order. Does not block. */
   void start() {
-    status.replaceRejected(
-        List.of(sessions.store(), keys.all(), value, listener.getClass()), this::beginLeaving);
     CompletableFuture<BoundSession> session = Futures.of(sessions::next);
     if (session.isDone() && !session.isCompletedExceptionally()) {
       enter(session.join()); // no turn can begin before its request is sent

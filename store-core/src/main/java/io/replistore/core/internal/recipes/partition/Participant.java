@@ -94,8 +94,6 @@ final class Participant
             loop::signal);
     group = new GroupState(keys);
     view = sessions.store().watch().view(keys.all(), OwnView.OPTIONS);
-    status.replaceRejected(
-        List.of(sessions.store(), keys.all(), value, listener.getClass(), options), this::stop);
   }
 
   void start() {

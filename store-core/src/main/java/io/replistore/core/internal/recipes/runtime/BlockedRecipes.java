@@ -3,9 +3,7 @@ package io.replistore.core.internal.recipes.runtime;
 import io.replistore.api.Bytes;
 import io.replistore.api.cluster.LocalHealth;
 import io.replistore.api.error.OverloadedException;
-import io.replistore.api.error.PartitionCountMismatchException;
 import io.replistore.api.error.StoreException;
-import io.replistore.api.error.UnavailableException;
 import io.replistore.api.internal.Log;
 import io.replistore.api.internal.MemberStates;
 import io.replistore.api.internal.MessageText;
@@ -32,9 +30,6 @@ public final class BlockedRecipes {
   private static final int TEXT_CHARS_MAX = 300;
 
   private final Set<Status> blocked = ConcurrentHashMap.newKeySet();
-
-  /** The open candidates and participants that were ever denied, even if they work again. */
-  private final Set<Status> denied = ConcurrentHashMap.newKeySet();
 
   /**
    * The status of a new recipe, which works until it reports otherwise.
@@ -126,41 +121,15 @@ public final class BlockedRecipes {
     private final AtomicBoolean isLogged = new AtomicBoolean();
     private final AtomicReference<Condition> condition = new AtomicReference<>(Condition.WORKING);
 
-    private volatile List<Object> identity = List.of();
-    private volatile Runnable onReplaced = () -> {};
-
     private Status(String kind, Object name, BooleanSupplier mayWarn) {
       this.mayWarn = mayWarn;
       this.kind = kind;
       this.name = name;
     }
 
-    /**
-     * Ends the rejected recipes with an equal {@code identity}. Up to 0.4.0 a rejection ended a
-     * recipe, so applications join again without closing the old one.
-     *
-     * @param end ends this recipe when it is replaced in turn; must not block
-     */
-    public void replaceRejected(List<Object> identity, Runnable end) {
-      this.onReplaced = end;
-      this.identity = identity;
-      for (Status old : List.copyOf(denied)) {
-        if (old.identity.equals(identity) && denied.remove(old)) {
-          log.info("a new recipe replaces one that was denied recipe={}", recipe());
-          old.onReplaced.run();
-        }
-      }
-    }
-
     /** An attempt has failed. An outage changes nothing, because health already shows it. */
     public void onFailure(StoreException failure) {
       if (!RequestFailures.isUnreached(failure)) {
-        boolean isTemporary =
-            failure instanceof UnavailableException
-                || failure instanceof PartitionCountMismatchException;
-        if (!isTemporary && !identity.isEmpty() && !condition().isClosed()) {
-          denied.add(this);
-        }
         block(StoreException.describe(failure), failure instanceof OverloadedException);
       }
     }
@@ -194,7 +163,6 @@ public final class BlockedRecipes {
 
     /** The recipe has ended. Later reports are ignored. */
     public void close() {
-      denied.remove(this);
       if (condition.getAndSet(Condition.CLOSED).cause() != null) {
         blocked.remove(this);
         if (isLogged.getAndSet(false)) {
