@@ -49,8 +49,11 @@ final class CloseIncident {
   }
 
   void run() {
+    run(operator.dice.pick(clients.instances()));
+  }
+
+  void run(SimulatedProcess closing) {
     operator.redeploy(config -> {});
-    SimulatedProcess closing = operator.dice.pick(clients.instances());
     SimulatedMember next = operator.dice.pick(operator.cluster.members());
     var _ = next.call(() -> next.store().coordination().queue(NAME).add("item"));
     start(closing);

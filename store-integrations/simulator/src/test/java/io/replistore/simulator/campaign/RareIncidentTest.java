@@ -6,6 +6,7 @@ import io.replistore.simulator.Simulation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +40,13 @@ class RareIncidentTest {
   }
 
   @Test
+  void clientClosesItsStore_itsWorkDrains_S15_1() {
+    ClusterOperator operator = deploy(3, false, List.of(Clients.Routing.HEADLESS_SERVICE));
+
+    new CloseIncident(operator).run(operator.deployment.clients.processes().getFirst());
+  }
+
+  @Test
   void founderWithDataReturnsLate_theOthersJoinIt() {
     ClusterOperator operator = deploy(3, false);
 
@@ -48,12 +56,21 @@ class RareIncidentTest {
   }
 
   private static ClusterOperator deploy(int voters, boolean hasAutopilot) {
+    return deploy(voters, hasAutopilot, List.of());
+  }
+
+  private static ClusterOperator deploy(
+      int voters, boolean hasAutopilot, List<Clients.Routing> clients) {
     Simulation simulation = Simulation.current();
     simulation.checkInvariants();
     Optional<Duration> gracePeriod = Optional.of(Duration.ofSeconds(2)).filter(any -> hasAutopilot);
-    Plan plan = Plan.ofDefaults(voters, gracePeriod, List.of());
-    Deployment deployment = new Deployment(simulation, plan, store -> {});
+    Plan plan = Plan.ofDefaults(voters, gracePeriod, clients);
+    CompletableFuture<Clients> gateways = new CompletableFuture<>();
+    Deployment deployment =
+        new Deployment(simulation, plan, store -> gateways.join().openGateway(store));
+    gateways.complete(deployment.clients);
     deployment.setFounders(Stream.generate(deployment::add).limit(plan.voters()).toList());
+    deployment.clients.start((client, store) -> {});
     return new ClusterOperator(simulation, deployment, Runnable::run);
   }
 }
