@@ -11,16 +11,12 @@ import io.replistore.api.internal.MessageText;
 import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.threads.NeverBlocks;
 import io.replistore.core.internal.common.time.Backoff;
-import io.replistore.core.internal.common.time.Deadline;
 import io.replistore.core.internal.recipes.queue.WorkerPace.Failure;
 import io.replistore.core.internal.recipes.runtime.InterruptibleCall;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -29,9 +25,6 @@ import org.jspecify.annotations.Nullable;
 final class HandlerCall implements LossListener, NeverBlocks {
   /** How long an interrupted handler has to return. */
   static final Duration GRACE = Duration.ofSeconds(5);
-
-  /** A manual clock can pass the timeout in no time, so a handler also gets this much real time. */
-  private static final Duration REAL_TIME_MIN = Duration.ofSeconds(2);
 
   private static final Log log = Slf4jLog.of(HandlerCall.class);
 
@@ -42,8 +35,6 @@ final class HandlerCall implements LossListener, NeverBlocks {
   private final WorkerOptions options;
   private final StoreClaim claim;
   private final Owner owner;
-  private final Deadline realTimeout;
-  private final CountDownLatch returned = new CountDownLatch(1);
   private final InterruptibleCall call;
   private volatile boolean isClosing;
 
@@ -63,8 +54,6 @@ final class HandlerCall implements LossListener, NeverBlocks {
     this.options = options;
     this.claim = claim;
     this.owner = owner;
-    this.realTimeout =
-        Deadline.inRealTime(Collections.min(List.of(options.itemTimeout(), REAL_TIME_MIN)));
     String thread = Thread.currentThread().getName();
     this.call =
         new InterruptibleCall(
@@ -83,7 +72,7 @@ final class HandlerCall implements LossListener, NeverBlocks {
     Throwable failure = null;
     Ticker.Timer timeout = () -> {};
     try {
-      timeout = storage.ticker().schedule(options.itemTimeout(), this::onTimeout);
+      timeout = call.unlessEndedWithin(options.itemTimeout(), this::onTimeout);
       claim.onLost(this);
       ScopedValue.where(BacklogLimit.HANDLED, storage)
           .call(() -> {
@@ -95,7 +84,6 @@ final class HandlerCall implements LossListener, NeverBlocks {
       failure = e;
     }
     InterruptibleCall.End end = call.end();
-    returned.countDown();
     Thread.interrupted();
     timeout.cancel();
     if (end.wasAbandoned()) {
@@ -183,14 +171,6 @@ final class HandlerCall implements LossListener, NeverBlocks {
   }
 
   private void onTimeout() {
-    try {
-      // Only with a manual clock is any time left.
-      if (returned.await(realTimeout.leftNanos(), TimeUnit.NANOSECONDS)) {
-        return;
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
     call.evict(
         "the handler took longer than the itemTimeout of "
             + MessageText.duration(options.itemTimeout()));

@@ -1,8 +1,13 @@
 package io.replistore.core.internal.recipes.runtime;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.replistore.core.internal.common.time.Deadline;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +17,10 @@ import org.jspecify.annotations.Nullable;
  * has not returned a grace time later. No interrupt reaches its thread after the call has ended.
  */
 public final class InterruptibleCall {
+  /** A manual clock can pass a timeout in no time, so a handler also gets this much real time. */
+  private static final Duration REAL_TIME_MIN = Duration.ofSeconds(2);
+
+  private final CountDownLatch returned = new CountDownLatch(1);
   private final BiFunction<Duration, Runnable, Ticker.Timer> timers;
   private final Duration grace;
   private final Consumer<String> onAbandoned;
@@ -78,9 +87,27 @@ public final class InterruptibleCall {
   /** As {@link #interrupt}, and abandons the call after the grace time. */
   public synchronized boolean evict(String reason) {
     if (thread != null && abandonment == null) {
-      abandonment = timers.apply(grace, this::abandon);
+      abandonment = unlessEndedWithin(grace, this::abandon);
     }
     return interrupt(reason);
+  }
+
+  /** Runs {@code task} if the call has not ended after {@code timeout}. */
+  public Ticker.Timer unlessEndedWithin(Duration timeout, Runnable task) {
+    Deadline realTimeout = Deadline.inRealTime(Collections.min(List.of(timeout, REAL_TIME_MIN)));
+    return timers.apply(
+        timeout,
+        () -> {
+          try {
+            // Only with a manual clock is any time left.
+            if (returned.await(realTimeout.leftNanos(), TimeUnit.NANOSECONDS)) {
+              return;
+            }
+          } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+          }
+          task.run();
+        });
   }
 
   /** For a nested call that has cleared the interrupt of their common thread. */
@@ -119,6 +146,7 @@ public final class InterruptibleCall {
     }
     thread = null;
     hasEnded = true;
+    returned.countDown();
     cancelAbandonment();
     return new End(interruption, isAbandoned);
   }
