@@ -2,11 +2,13 @@ package io.replistore.core.internal.recipes.election;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.Bytes;
+import io.replistore.api.cluster.Cluster;
 import io.replistore.api.coordination.ElectionOptions;
 import io.replistore.api.coordination.LeaderHandler;
 import io.replistore.api.coordination.LeaderWorker;
 import io.replistore.api.coordination.Leadership;
 import io.replistore.api.coordination.LossReason;
+import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.internal.Log;
 import io.replistore.api.internal.MessageText;
@@ -37,6 +39,7 @@ final class StoreLeaderWorker implements LeaderWorker, Candidate.Worker, OpenWor
   private final String name;
   private final LeaderHandler handler;
   private final Ticker ticker;
+  private final Cluster cluster;
   private final DaemonPool thread;
   private final BlockedRecipes.Status hung;
   private final FailedAssertions assertions;
@@ -57,7 +60,8 @@ final class StoreLeaderWorker implements LeaderWorker, Candidate.Worker, OpenWor
     this.thread = new DaemonPool("replistore-leader-" + MessageText.line(name), 1, 1, () -> {});
     this.hung = sessions.context().blocked().add("a worker of election", name);
     this.assertions = sessions.registry().assertions();
-    Bytes self = Bytes.utf8(sessions.store().cluster().self().name());
+    this.cluster = sessions.store().cluster();
+    Bytes self = Bytes.utf8(cluster.self().name());
     this.candidate = new Candidate(name, sessions, election.keys(), self, this, options);
   }
 
@@ -162,7 +166,9 @@ final class StoreLeaderWorker implements LeaderWorker, Candidate.Worker, OpenWor
       boolean wasInterrupted = call.end().interruption() != null;
       Thread.interrupted();
       reportIfHung();
-      boolean hasEnded = wasInterrupted || !leadership.isHeld();
+      // A store that crashes rejects requests before it ends its sessions.
+      boolean hasCrashed = thrown instanceof StoreClosedException && !cluster.isReady();
+      boolean hasEnded = wasInterrupted || hasCrashed || !leadership.isHeld();
       boolean followsFromEnd =
           hasEnded && (thrown instanceof InterruptedException || thrown instanceof StoreException);
       Throwable failure = followsFromEnd ? null : thrown;
