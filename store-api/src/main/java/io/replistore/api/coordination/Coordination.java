@@ -101,9 +101,9 @@ public interface Coordination extends SessionRecipes {
 
   /**
    * The configuration that {@code reader} creates from the keys that begin with {@code prefix}; see
-   * {@link ConfigView}. The configuration is read from the local data of this member before this
-   * returns. The caller must close the view. Like a key space, the view works directly on these
-   * keys. Its history is under {@code /coordination-history/}.
+   * {@link ConfigView}. Its reads wait for the first load. The caller must close the view. Like a
+   * key space, the view works directly on these keys. Its history is under {@code
+   * /coordination-history/}.
    *
    * @throws InvalidArgumentException if {@code prefix} is empty
    * @throws StoreClosedException if the store is closed

@@ -94,8 +94,9 @@ public final class LiveConfigurations implements ApplicationContextAware {
 
   /**
    * The configuration below {@code prefix}, with listeners and validated changes. As a bean it is
-   * closed by Spring. If this member has no data yet, or no valid configuration, the call waits up
-   * to {@code replistore.request-timeout} for the cluster.
+   * closed by Spring. If this member has no valid configuration, the call waits up to {@code
+   * replistore.request-timeout} for the cluster; a member that knows of a cluster waits until it
+   * has data.
    *
    * @throws IllegalStateException if the stored values are invalid and no earlier valid ones are
    *     known, unless {@code replistore.config.fail-fast} is false

@@ -64,7 +64,7 @@ final class ConfigStartup {
   private final boolean failFast;
   private final boolean isClient;
 
-  /** After one timeout, further views do not delay the start again. */
+  /** After one timeout, further views wait only as long as a read does. */
   private volatile boolean hasTimedOut;
 
   ConfigStartup(Duration timeout, boolean failFast, boolean isClient, ConfigOptions options) {

@@ -133,6 +133,28 @@ class ConfigStartupTest {
     }
   }
 
+  /** In a first deployment, each member may be started only after the previous one is up. */
+  @Test
+  void open_onEmptyInitialMembersInTurn_startsWithTheDefaults() {
+    try (TestCluster cluster = TestCluster.open()) {
+      cluster.members().forEach(TestMember::stop);
+      cluster.members().forEach(TestMember::loseDisk);
+      ConfigStartup startup = new ConfigStartup(Duration.ZERO, true, false, ConfigOptions.DEFAULT);
+
+      for (TestMember member : cluster.members()) {
+        ConfigView<Integer> rate =
+            startup.open(
+                member.restart().coordination(),
+                "/c/",
+                values -> values.integer("rate", 5),
+                () -> false,
+                true);
+
+        assertThat(rate.value()).isEqualTo(5);
+      }
+    }
+  }
+
   /** Failing would end the process that the recovery needs. */
   @Test
   void open_onAnEmptyMemberWithoutAQuorum_waitsForTheStoredValues() throws Exception {
