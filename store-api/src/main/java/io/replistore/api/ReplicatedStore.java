@@ -197,9 +197,10 @@ public interface ReplicatedStore extends AutoCloseable {
    * <p>First, all workers, jobs, candidates and participants of {@link #coordination()} stop
    * together, as if each were closed, while the store still serves their handlers. This waits for
    * them for at most 20 seconds. A queue's handler or a job's run is interrupted after its {@code
-   * drainTimeout}, even if that is longer, and gets 2 more seconds. It does not wait on a store
-   * that has failed or has a manual clock, nor for a handler that closes the store, has called
-   * {@code System.exit}, or waits for a lock that the caller holds.
+   * drainTimeout}, or 2 seconds before that limit. A {@code drainTimeout} above 20 seconds applies
+   * in full, followed by those 2 seconds. This does not wait on a store that has failed or has a
+   * manual clock, nor for a handler that closes the store, has called {@code System.exit}, or waits
+   * for a lock that the caller holds.
    *
    * <p>Next, the sessions are closed. Their leases are revoked if that succeeds within two seconds,
    * so that other members need not wait for what this member held. Other leases are left as they

@@ -11,6 +11,7 @@ import io.replistore.api.coordination.Leadership;
 import io.replistore.api.coordination.LossReason;
 import io.replistore.api.coordination.PartitionListener;
 import io.replistore.api.coordination.QueueHandler;
+import io.replistore.api.coordination.QueueWorker;
 import io.replistore.api.coordination.Schedule;
 import io.replistore.api.coordination.SharedQueue;
 import io.replistore.api.error.StoreException;
@@ -57,12 +58,12 @@ class DrainOnCloseTest {
     }
   }
 
-  private static void work(ReplicatedStore scope, int items, QueueHandler handler) {
+  private static QueueWorker work(ReplicatedStore scope, int items, QueueHandler handler) {
     SharedQueue queue = scope.coordination().queue("q");
     for (int i = 0; i < items; i++) {
       queue.add("item-" + i);
     }
-    queue.worker(handler, o -> o.concurrency(items).drainTimeout(LONGER_THAN_THE_TEST));
+    return queue.worker(handler, o -> o.concurrency(items).drainTimeout(LONGER_THAN_THE_TEST));
   }
 
   @ParameterizedTest
@@ -167,10 +168,11 @@ class DrainOnCloseTest {
   @Test
   void handlerWaitsForALockOfTheCaller_isNotWaitedFor_S15_3() {
     synchronized (this) {
-      work(store, 1, claim -> enterMonitor());
+      QueueWorker worker = work(store, 1, claim -> enterMonitor());
       eventually(() -> begun.get() == 1);
 
       store.close();
+      worker.close(); // as a service does after the drain
     }
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.coordination.Coordination;
+import io.replistore.api.coordination.LeaderWorker;
 import io.replistore.api.coordination.Schedule;
 import io.replistore.core.NeedsProcesses;
 import io.replistore.core.internal.recipes.IdleListener;
@@ -62,7 +63,23 @@ class DrainTimeTest {
   void handlersIgnoreTheirInterrupts_shareOneTimeout_S15_2() {
     startAllKinds(() -> new CompletableFuture<>().join());
 
-    assertThat(secondsToStop()).isBetween(20L, 23L);
+    assertThat(secondsToStop()).isBetween(20L, 21L);
+  }
+
+  @Test
+  void leaderIgnoresItsInterrupt_allClosesShareItsHandOverTimeout() {
+    Duration begin = simulation.elapsed();
+    member.call(() -> {
+      LeaderWorker worker =
+          member.store().coordination().election("w").worker(_ -> new CompletableFuture<>().join());
+      Thread.sleep(3_000);
+      worker.close();
+      worker.close();
+      return worker;
+    });
+    member.stop();
+
+    assertThat(simulation.elapsed().minus(begin).toSeconds()).isBetween(33L, 34L);
   }
 
   @Test
@@ -80,6 +97,6 @@ class DrainTimeTest {
     startAllKinds(() -> {});
     simulation.network().isolate(member);
 
-    assertThat(secondsToStop()).isLessThan(12);
+    assertThat(secondsToStop()).isLessThan(9);
   }
 }

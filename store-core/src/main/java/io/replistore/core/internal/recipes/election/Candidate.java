@@ -36,6 +36,7 @@ import io.replistore.core.internal.recipes.session.SessionSource;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -43,6 +44,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -81,6 +83,11 @@ final class Candidate implements Candidacy, RecipeLoop.Recipe, OpenWork.Work {
   private final Backoff pauses = FailureStreak.trials();
   private final RecipeLoop loop;
   private final CompletableFuture<Void> left = new CompletableFuture<>();
+  private final CompletableFuture<Void> settled = left.copy();
+
+  /** Set when it begins to leave, so that all who close it share one timeout. In real time. */
+  private final AtomicReference<@Nullable Deadline> closeDeadline = new AtomicReference<>();
+
   private volatile boolean isClosed;
   private volatile @Nullable QueueLeadership leadership;
 
@@ -404,7 +411,7 @@ final class Candidate implements Candidacy, RecipeLoop.Recipe, OpenWork.Work {
    * early, the hand-over continues.
    */
   void awaitHandOver(CompletableFuture<Void> over, OpenWork.Work work) {
-    Deadline deadline = Deadline.inRealTime(handOverTimeout);
+    Deadline deadline = Objects.requireNonNull(closeDeadline.get());
     while (!over.isDone() && !deadline.isOver()) {
       if (work.waitsFor(Set.of(Thread.currentThread()))) {
         return;
@@ -425,11 +432,12 @@ final class Candidate implements Candidacy, RecipeLoop.Recipe, OpenWork.Work {
       }
       held.close();
     }
+    settled.complete(null);
   }
 
-  /** Completes when it has left the election for good. */
-  CompletableFuture<Void> left() {
-    return left;
+  /** Completes when it has left the election, or when closing has given its work up. */
+  CompletableFuture<Void> settled() {
+    return settled;
   }
 
   @Override
@@ -447,6 +455,7 @@ final class Candidate implements Candidacy, RecipeLoop.Recipe, OpenWork.Work {
   }
 
   private void beginLeaving(LossReason reason) {
+    closeDeadline.compareAndSet(null, Deadline.inRealTime(handOverTimeout));
     isClosed = true;
     QueueLeadership held = leadership;
     if (held != null && handOverTimeout.isZero()) {

@@ -51,7 +51,7 @@ public record QueueElection(String name, SessionSource sessions, RecipeKeys keys
     Candidate candidate = new Candidate(name, sessions, keys, value, listener, chosen);
     candidate.start();
     if (!(listener instanceof OpenWork.PartOfJob)) {
-      sessions.registry().work().add(name, candidate, candidate.left());
+      sessions.registry().work().add(name, candidate, candidate.settled());
     }
     return candidate;
   }

@@ -69,8 +69,8 @@ final class StoreLeaderWorker implements LeaderWorker, Candidate.Worker, OpenWor
       QueueElection election, LeaderHandler handler, ElectionOptions options) {
     StoreLeaderWorker worker = new StoreLeaderWorker(election, handler, options);
     worker.candidate.start();
-    election.sessions().registry().work().add(worker.name, worker, worker.candidate.left());
-    var _ = worker.candidate.left().thenRun(worker::end);
+    election.sessions().registry().work().add(worker.name, worker, worker.candidate.settled());
+    var _ = worker.candidate.settled().thenRun(worker::end);
     return worker;
   }
 

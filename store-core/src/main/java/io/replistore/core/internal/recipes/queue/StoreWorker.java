@@ -140,7 +140,7 @@ final class StoreWorker implements QueueWorker, OpenWork.Work {
   @Override
   public void close() {
     stop();
-    if (threads.isInside() || awaitSlots(options.drainTimeout())) {
+    if (threads.isInside() || waitsFor(Set.of()) || awaitSlots(options.drainTimeout())) {
       return;
     }
     interrupt();

@@ -8,10 +8,8 @@ import io.replistore.core.internal.common.threads.StackInspector;
 import io.replistore.core.internal.common.time.Deadline;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
@@ -44,7 +42,7 @@ public final class OpenWork {
     /** The threads that run its handlers. */
     Collection<Thread> threads();
 
-    /** The time from {@link #stop} to {@link #interrupt}. */
+    /** The longest time from {@link #stop} to {@link #interrupt}. */
     default Duration drainTimeout() {
       return Duration.ZERO;
     }
@@ -105,12 +103,13 @@ public final class OpenWork {
    */
   public void drain(BooleanSupplier isServing) {
     closers.add(Thread.currentThread());
+    Deadline end = Deadline.inRealTime(TIMEOUT);
     Map<Work, Limits> stopped = new HashMap<>();
     boolean isInterrupted = false;
     for (long pause = POLL_NANOS_MIN; isServing.getAsBoolean(); ) {
       isInterrupted |= Thread.interrupted();
-      open().keySet().forEach(work -> stopped.computeIfAbsent(work, OpenWork::stop));
-      if (isInline || !advance(stopped)) {
+      open().keySet().forEach(work -> stopped.computeIfAbsent(work, _ -> stop(work, end)));
+      if (isInline || !advance(stopped, end)) {
         break;
       }
       LockSupport.parkNanos(pause);
@@ -121,18 +120,23 @@ public final class OpenWork {
     }
   }
 
-  private static Limits stop(Work work) {
+  /** Work that starts during the drain shares its {@code end}. */
+  private static Limits stop(Work work, Deadline end) {
     work.stop();
-    Duration end = Collections.max(List.of(TIMEOUT, work.drainTimeout().plus(LAST_WAIT)));
-    return new Limits(Deadline.inRealTime(work.drainTimeout()), Deadline.inRealTime(end));
+    Duration timeout = work.drainTimeout();
+    if (timeout.compareTo(TIMEOUT) > 0) {
+      return new Limits(Deadline.inRealTime(timeout), Deadline.inRealTime(timeout.plus(LAST_WAIT)));
+    }
+    long nanos = Math.clamp(end.leftNanos() - LAST_WAIT.toNanos(), 0, timeout.toNanos());
+    return new Limits(Deadline.inRealTime(Duration.ofNanos(nanos)), end);
   }
 
   /** Applies the time limits, and returns whether any work is left to wait for. */
-  private boolean advance(Map<Work, Limits> stopped) {
+  private boolean advance(Map<Work, Limits> stopped, Deadline end) {
     boolean isPending = false;
     for (Map.Entry<Work, String> entry : open().entrySet()) {
       Work work = entry.getKey();
-      Limits limits = stopped.computeIfAbsent(work, OpenWork::stop);
+      Limits limits = stopped.computeIfAbsent(work, _ -> stop(work, end));
       if (limits.end().isOver()) {
         log.warn(
             "closing the store before a hand-over; a handler may overlap with its successor recipe={} waited={}",
