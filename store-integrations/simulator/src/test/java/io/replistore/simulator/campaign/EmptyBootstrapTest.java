@@ -63,8 +63,13 @@ class EmptyBootstrapTest {
       assertThat(member.call(() -> member.store().cluster().leader())).isEmpty();
     }
 
+    var dryRun = operator.start(() -> first.call(() -> readFlag(first.store())));
+    simulation.sleep(Duration.ofSeconds(10));
+    assertThat(dryRun.isDone()).as("the backup may have another value than the default").isFalse();
+
     deployment.deleteBackups();
     cluster.awaitHealthy();
+    operator.until(first, _ -> dryRun.isDone());
     assertThat(operator.<Boolean>get(store -> store.kv().get("order").exists())).isFalse();
   }
 
@@ -99,6 +104,10 @@ class EmptyBootstrapTest {
     operator.until(
         cluster.leader(),
         store -> archive.clusters().stream().anyMatch(one -> !one.revision().isBefore(written)));
+  }
+
+  private static boolean readFlag(ReplicatedStore store) {
+    return store.coordination().config("/flags/", flags -> flags.flag("dry-run", false)).value();
   }
 
   private static long nextId(ReplicatedStore store) {

@@ -54,6 +54,7 @@ public final class Bootstrap {
 
   private Attempt attempt;
   private volatile Status status;
+  private volatile boolean seesBackup;
 
   /** Carries out the decisions. */
   interface Node {
@@ -242,6 +243,7 @@ public final class Bootstrap {
     long now = ticker.nanos();
     Observation observed = observation(now);
     Decision decision = BootstrapPolicy.decide(observed);
+    seesBackup = attempt.base != 0 || node.ownBackups(Duration.ZERO).isPresent();
     String reason =
         attempt
             .backupFailure
@@ -354,6 +356,11 @@ public final class Bootstrap {
         own.isConfiguredAsPeer(),
         now.needsLeader(),
         now.isPreparing());
+  }
+
+  /** Whether a backup shows that a cluster has existed, or may yet show it. Any thread. */
+  boolean seesBackup() {
+    return seesBackup;
   }
 
   /** Why this member is not participating yet; empty if it is. Any thread. */

@@ -102,7 +102,7 @@ public final class MemberStart {
     if (state.machine().appliedIndex() > 0) {
       return LocalData.PRESENT;
     }
-    return settings.mayBootstrap() && leadership.view().leader() == null
+    return settings.mayBootstrap() && !bootstrap.seesBackup() && leadership.view().leader() == null
         ? LocalData.NO_CLUSTER
         : LocalData.MISSING;
   }
