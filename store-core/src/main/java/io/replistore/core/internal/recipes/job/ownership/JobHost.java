@@ -9,6 +9,7 @@ import io.replistore.core.internal.common.util.Futures;
 import io.replistore.core.internal.common.util.Upkeep;
 import io.replistore.core.internal.recipes.runtime.BlockedRecipes;
 import io.replistore.core.internal.recipes.runtime.RecipeStore;
+import io.replistore.core.internal.recipes.session.BoundSession;
 import io.replistore.core.internal.recipes.session.RecipeLoop;
 import io.replistore.core.internal.recipes.session.SessionSource;
 import io.replistore.core.time.Ticker;
@@ -120,6 +121,16 @@ public final class JobHost {
   /** How long a run waits while no instance is known to own it. */
   public Duration undecidedWait() {
     return undecidedWait;
+  }
+
+  /** The TTL of this host's sessions. If the store hides it, an upper bound. */
+  public Duration sessionTtl() {
+    if (!(site.recipes() instanceof SessionSource.Provider own)) {
+      return undecidedWait.dividedBy(2);
+    }
+    return own.sessions() instanceof BoundSession bound
+        ? bound.sessionLease().ttl()
+        : own.sessions().registry().defaults().ttl();
   }
 
   public Fitness fitness() {

@@ -146,9 +146,12 @@ public final class DueRun {
   private boolean awaitStart(PartitionSchedule partition, Instant due) {
     long begun = dispatcher.ownership().host().nanos();
     try {
-      return listener
-          .onStart(partition, due)
-          .get(2 * RecordWriter.RETRY_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
+      CompletableFuture<Boolean> recorded = listener.onStart(partition, due);
+      if (!recorded.isDone() && dispatcher.ownership().host().threads().isInline()) {
+        // A retry needs the clock, which stands still during a run. With a leader it will succeed.
+        return dispatcher.hasLeader();
+      }
+      return recorded.get(2 * RecordWriter.RETRY_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return false;

@@ -109,8 +109,10 @@ final class Predecessors {
       vacant = Times.max(vacant, acquired.minus(other.goneFor()));
     }
     long lastToken = record != null ? record.token() : other != null ? other.token() : -1;
+    boolean isOwnRecord = false;
     if (former != null && lastToken <= former.record().token()) {
       record = former.record(); // It has what an outage kept from the store.
+      isOwnRecord = true;
       lag = Duration.ZERO;
     }
     Duration released = record != null && record.isReleased() ? ageOf(record, other, now) : null;
@@ -135,7 +137,7 @@ final class Predecessors {
       switchedOffUntil = Times.max(switchedOffUntil, now.minus(other.goneFor()));
     }
     boolean isNextUnstarted =
-        record != null && sampling.isZero() && isUnstarted(record.next(), hold, other);
+        record != null && sampling.isZero() && isUnstarted(record, isOwnRecord, hold, other);
     return new Takeover(
         record, from, vacant, followsDowntime, isNextUnstarted, switchedOffUntil, lag, now);
   }
@@ -144,10 +146,19 @@ final class Predecessors {
    * An owner records a start before it calls the job. But it calls the job anyway when it has tried
    * that for too long, and a restore loses records.
    */
-  private boolean isUnstarted(Instant due, Hold hold, OtherOwners.@Nullable Predecessor other) {
-    return hold.fenced().token().value() - revisionOf(hold) < RESTORE_REVISIONS_MIN
-        && (other == null
-            || acquired.minus(other.goneFor()).isBefore(due.plus(RecordWriter.RETRY_TIMEOUT)));
+  private boolean isUnstarted(
+      JobRecord record, boolean isOwnRecord, Hold hold, OtherOwners.@Nullable Predecessor other) {
+    if (hold.fenced().token().value() - revisionOf(hold) >= RESTORE_REVISIONS_MIN) {
+      return false;
+    }
+    Instant givenUp = record.next().plus(RecordWriter.RETRY_TIMEOUT);
+    if (other != null && other.token() >= record.token()) {
+      return acquired.minus(other.goneFor()).isBefore(givenUp);
+    }
+    // That owner's end was not observed, but a short session ends before the retries do.
+    return isOwnRecord
+        || acquired.isBefore(givenUp)
+        || ownership.host().sessionTtl().compareTo(RecordWriter.RETRY_TIMEOUT) <= 0;
   }
 
   /** The time since a release. Clocks decide only if that owner was not observed. */

@@ -36,7 +36,7 @@ final class RunDispatcher {
     /** A regular run was submitted, or a rerun was attempted. */
     DISPATCHED,
 
-    /** The executor has rejected a regular run, which is still due. */
+    /** A run is still due: the executor has rejected it, or it waits for a leader. */
     REJECTED
   }
 
@@ -132,6 +132,11 @@ final class RunDispatcher {
     List<PartitionSchedule> due = active.stream().filter(isDue).toList();
     Map<PartitionSchedule, RerunRequest> requested =
         wasRerunLast && !due.isEmpty() ? Map.of() : reruns.ready(active);
+    boolean needsRecord = !requested.isEmpty() || (!due.isEmpty() && !partitions.isSampled());
+    // Inside a run, this wait would block the thread that advances the clock.
+    if (needsRecord && host.threads().isInline() && !hasLeader()) {
+      return Result.REJECTED;
+    }
     if (!requested.isEmpty()) {
       dispatchRerun(new Rerun(host, partitions, cadence, events, requested), active);
       return Result.DISPATCHED;
@@ -272,6 +277,10 @@ final class RunDispatcher {
 
   boolean mayStart(PartitionSchedule partition, NextRun plan) {
     return keeps(partition) && !clock.instant().isAfter(plan.deadline());
+  }
+
+  boolean hasLeader() {
+    return host.store().cluster().leader().isPresent();
   }
 
   JobTask task() {

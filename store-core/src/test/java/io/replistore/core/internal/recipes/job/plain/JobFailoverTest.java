@@ -3,6 +3,7 @@ package io.replistore.core.internal.recipes.job.plain;
 import static io.replistore.core.internal.recipes.job.plain.PlainJobFixture.NIGHTLY;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.admin.JobSummary.FailedRuns;
 import io.replistore.api.admin.JobSummary.Outcome;
@@ -21,7 +22,7 @@ class JobFailoverTest {
   private static final Duration TICK = Duration.ofHours(2);
 
   private final List<String> runs = new ArrayList<>();
-  private final TestStore test = TestStore.open();
+  private TestStore test = TestStore.open();
   private int partitions;
 
   @AfterEach
@@ -98,13 +99,72 @@ class JobFailoverTest {
     assertThat(failures()).hasSize(1 - count);
   }
 
-  @Test
-  void outageCoversTheTick_theSameInstanceRunsItLate() {
+  @ParameterizedTest
+  @CsvSource({"-70, 20, 1", "-5, 120, 0"})
+  void soleOwnerWithALongSessionCrashes_aTickThatItMayHaveStartedIsMissed_S13_1(
+      int crash, int restart, int count) {
+    test.close();
+    test = TestStore.open(o -> o.sessionTtl(Duration.ofSeconds(60)));
+    schedule("a");
+    advanceTo(crash);
+    test.instance("a").crash();
+    advanceTo(restart);
+
     schedule("b");
-    advanceTo(-20);
+    advanceTo(600);
+
+    assertThat(runs).hasSize(count);
+    assertThat(failures()).hasSize(1 - count);
+  }
+
+  @Test
+  void ownerIsDisconnectedBeforeTheTick_itsSuccessorRunsIt() {
+    schedule("a");
+    schedule("b");
+    advanceTo(-5);
+
+    test.instance("a").disconnect();
+    advanceTo(600);
+
+    assertThat(runs).containsExactly("b");
+    assertThat(failures()).isEmpty();
+  }
+
+  @Test
+  void failoverCoversTheTick_itRunsLate() {
+    schedule("b");
+    advanceTo(-1);
+
+    test.failover(Duration.ofSeconds(3));
+    advanceTo(1);
+    assertThat(runs).isEmpty();
+    advanceTo(3);
+
+    assertThat(runs).containsExactly("b");
+  }
+
+  @Test
+  void recordOfTheStartIsLost_theTickRunsOnce() {
+    schedule("b");
+    advanceTo(-1);
+
+    test.loseNextWrite(KeyRange.all());
+    advanceTo(600);
+
+    assertThat(runs).containsExactly("b");
+    assertThat(failures()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, -20, 60", "0, -5, 60", "0, -1, 2", "1, -1, 60", "1, -1, 2"})
+  void outageCoversTheTick_theSameInstanceRunsItLate(int count, int from, int until) {
+    partitions = count;
+    schedule("b");
+    advanceTo(from);
 
     test.loseQuorum();
-    advanceTo(60);
+    advanceTo(until);
+    assertThat(runs).isEmpty();
     test.regainQuorum();
     advanceTo(600);
 
