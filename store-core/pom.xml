@@ -126,6 +126,13 @@
             <include>io/replistore/core/testing/*.java</include>
             <include>io/replistore/core/time/*.java</include>
           </sourceFileIncludes>
+          <!-- Javadoc treats the sources as a module with the same requirements as its jars. -->
+          <additionalOptions>
+            <additionalOption>--add-modules</additionalOption>
+            <additionalOption>java.management</additionalOption>
+            <additionalOption>--add-reads</additionalOption>
+            <additionalOption>io.replistore.core=java.management</additionalOption>
+          </additionalOptions>
         </configuration>
       </plugin>
       <plugin>
