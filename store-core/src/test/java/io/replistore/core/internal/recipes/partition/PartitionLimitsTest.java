@@ -242,14 +242,16 @@ class PartitionLimitsTest {
   }
 
   @Test
-  void storeCloses_partitionsAreLost() {
+  void storeCloses_partitionsAreHandedOver() {
     ReplicatedStore store = InMemoryStore.create();
     Participation first = store.coordination().partitions("g", 2).join("a", a);
     RecipeContract.eventually(() -> a.held.size() == 2);
 
     store.close();
-    first.close();
+    assertThat(a.count("revoked")).isEqualTo(2);
 
-    assertThat(a.count("lost")).isEqualTo(2);
+    first.close();
+    assertThat(a.count("revoked")).isEqualTo(2);
+    assertThat(a.count("lost")).isZero();
   }
 }
