@@ -52,6 +52,11 @@ final class FailoverDispatcher extends CallerRunsDispatcher {
     return isFailingOver() && !isLockHeld() && !SettlingTicker.isInTask();
   }
 
+  @Override
+  public boolean holdsUpFailover() {
+    return isFailingOver() && SettlingTicker.isInTask();
+  }
+
   /** A request takes time during a failover, so the clock must not stand still for it. */
   @Override
   public <T> T atomically(Supplier<T> work) {

@@ -187,9 +187,10 @@ public final class TestStore implements AutoCloseable {
    * wait for the next leader, and throw {@link NoLeaderException} if their timeout passes first.
    * {@link #regainQuorum} ends the failover early, and {@link #loseQuorum} turns it into an outage.
    *
-   * <p>While the thread that has called this method blocks for a response, it advances the clock
-   * itself. Asynchronous requests and other threads wait until the test advances it. A job or
-   * listener that runs inside {@code advance} cannot wait, so its requests fail at once.
+   * <p>While the thread that has called this method blocks for a response or closes a leader
+   * worker, it advances the clock itself. Asynchronous requests and other threads wait until the
+   * test advances it. A job or listener that runs inside {@code advance} cannot wait, so its
+   * requests fail at once.
    *
    * @throws InvalidArgumentException if {@code duration} is not positive
    */

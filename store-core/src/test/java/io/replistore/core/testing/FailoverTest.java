@@ -10,6 +10,7 @@ import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.coordination.HeldLock;
 import io.replistore.api.coordination.Schedule;
+import io.replistore.api.coordination.Session;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.NoLeaderException;
@@ -117,6 +118,41 @@ class FailoverTest {
     test.clock().advance(ofSeconds(10));
 
     assertThat(store.kv().get("/a").utf8()).isEqualTo("ran");
+  }
+
+  @ParameterizedTest
+  @MethodSource("io.replistore.core.testing.RecipeCalls#all")
+  void callInsideAdvance_doesNotWaitForTheRequestOfTheTest(Consumer<ReplicatedStore> call) {
+    CompletableFuture<Void> expired = new CompletableFuture<>();
+    CompletableFuture<Void> inside = expired.thenRun(() -> call.accept(store));
+    Session session = store.coordination().openSession(o -> o.ttl(ofSeconds(3)));
+    session.lock("own").tryLock().orElseThrow().onLost(_ -> expired.complete(null));
+    test.failover(ofSeconds(4));
+
+    call.accept(store);
+
+    assertThat(inside.exceptionNow()).isInstanceOf(NoLeaderException.class);
+  }
+
+  @Test
+  void closeOfALeaderWorker_advancesTheClockForItsRelease() {
+    CompletableFuture<Void> leading = new CompletableFuture<>();
+    var leader =
+        store
+            .coordination()
+            .election("e")
+            .worker(
+                _ -> {
+                  leading.complete(null);
+                  new CompletableFuture<Void>().get();
+                },
+                o -> o.handOverTimeout(Duration.ofHours(1)));
+    leading.join();
+    test.failover(ofSeconds(1));
+
+    leader.close();
+
+    assertThat(store.coordination().election("e").leader()).isEmpty();
   }
 
   @Test

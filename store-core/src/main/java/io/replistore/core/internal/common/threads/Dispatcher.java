@@ -27,6 +27,14 @@ public interface Dispatcher extends Executor {
    */
   default void beforeWait(Future<?> future) {}
 
+  /**
+   * Whether the next leader needs a manual clock that this thread holds up. It must then not wait
+   * for another caller's request.
+   */
+  default boolean holdsUpFailover() {
+    return false;
+  }
+
   /** Whether tasks run by themselves, and not only when {@link #settle} is called. */
   default boolean hasThreads() {
     return false;

@@ -416,6 +416,7 @@ final class Candidate implements Candidacy, RecipeLoop.Recipe, OpenWork.Work {
       if (work.waitsFor(Set.of(Thread.currentThread()))) {
         return;
       }
+      context.async().dispatcher().beforeWait(over);
       try {
         over.get(Math.min(deadline.leftNanos(), RECHECK_NANOS), TimeUnit.NANOSECONDS);
       } catch (InterruptedException e) {

@@ -14,6 +14,7 @@ import io.replistore.core.internal.common.threads.Tasks;
 import io.replistore.core.internal.common.time.Pauses;
 import io.replistore.core.internal.recipes.number.NumberCell.Outcome;
 import io.replistore.core.internal.recipes.number.NumberCell.Seen;
+import io.replistore.core.internal.recipes.runtime.BlockingWaits;
 import io.replistore.core.internal.recipes.runtime.RecipeContext;
 import io.replistore.core.internal.recipes.runtime.RecipeStore;
 import io.replistore.core.internal.recipes.runtime.RequestFailures;
@@ -138,6 +139,9 @@ final class Additions {
   static CounterValue apply(SessionSource sessions, NumberCell cell, Addition addition) {
     if (Thread.currentThread().isInterrupted()) {
       throw new UnavailableException("the thread is interrupted; nothing was added");
+    }
+    if (sessions.context().async().dispatcher().holdsUpFailover()) {
+      throw BlockingWaits.noLeader(sessions.store());
     }
     return sessions
         .context()

@@ -58,7 +58,15 @@ public interface SessionSource {
    * @throws StoreClosedException if the store is closed
    */
   default BoundSession now() {
-    return await(next());
+    return await(awaitable());
+  }
+
+  private CompletableFuture<BoundSession> awaitable() {
+    CompletableFuture<BoundSession> next = next();
+    if (!next.isDone() && context().async().dispatcher().holdsUpFailover()) {
+      throw BlockingWaits.noLeader(store());
+    }
+    return next;
   }
 
   private BoundSession await(CompletableFuture<BoundSession> next) {
@@ -72,7 +80,7 @@ public interface SessionSource {
    */
   default BoundSession now(Deadline deadline) {
     while (true) {
-      CompletableFuture<BoundSession> next = next();
+      CompletableFuture<BoundSession> next = awaitable();
       boolean isKnown = next.isDone();
       try {
         return await(
