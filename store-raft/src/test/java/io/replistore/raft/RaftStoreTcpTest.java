@@ -203,7 +203,9 @@ class RaftStoreTcpTest {
     StoreLimits limits =
         StoreLimits.builder().requestBytesMax(LARGEST).valueBytesMax(LARGEST).build();
     try (TcpCluster cluster = TcpCluster.open(root, 3, o -> withLongTimeouts(o).limits(limits))) {
-      String leader = cluster.leader();
+      // The bootstrap may take more than one election.
+      cluster.all().forEach(store -> store.kv().put("settled", ""));
+      var term = cluster.get(cluster.leader()).status().term();
       Bytes value = Bytes.of(new byte[LARGEST - 100]);
       List<CompletableFuture<?>> puts = new ArrayList<>();
       for (String member : cluster.names()) {
@@ -214,8 +216,7 @@ class RaftStoreTcpTest {
       for (ReplicatedStore store : cluster.all()) {
         assertThat(store.kv().get("b").value()).isEqualTo(value);
       }
-      assertThat(cluster.leader()).isEqualTo(leader);
-      assertThat(cluster.all()).allMatch(store -> store.metrics().leaderChanges() == 1);
+      assertThat(cluster.all()).allMatch(store -> store.status().term().equals(term));
     }
   }
 
