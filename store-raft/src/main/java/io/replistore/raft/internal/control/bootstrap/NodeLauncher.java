@@ -205,7 +205,7 @@ public final class NodeLauncher implements Bootstrap.Node, AutoCloseable {
       log.info("bootstrapping a new cluster store={} member={}", store, members.self());
     } else if (members.isAlone()) {
       log.warn(
-          "bootstrapping a cluster of one member because no peers are configured; it starts empty, and other instances do not share its data store={} member={}",
+          "bootstrapping a cluster of one member because no other peers are configured; it starts empty, and other instances do not share its data store={} member={}",
           store,
           members.self());
     } else {
