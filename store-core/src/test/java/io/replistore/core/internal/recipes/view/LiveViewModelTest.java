@@ -10,9 +10,8 @@ import io.replistore.api.StoreLimits;
 import io.replistore.api.kv.Op;
 import io.replistore.api.view.LiveView;
 import io.replistore.api.view.ViewUpdate;
-import io.replistore.core.InMemoryStore;
 import io.replistore.core.NeedsManySeeds;
-import io.replistore.core.time.ManualTicker;
+import io.replistore.core.testing.TestStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -33,10 +32,9 @@ class LiveViewModelTest {
           KeyRange.closedOpen("/a/3", "/b/2"),
           KeyRange.atLeast("/b/"));
 
-  private final ReplicatedStore store =
-      InMemoryStore.create(o ->
-          o.ticker(new ManualTicker())
-              .limits(StoreLimits.builder().watcherBacklogEventsMax(3).build()));
+  private final TestStore test =
+      TestStore.open(o -> o.limits(StoreLimits.builder().watcherBacklogEventsMax(3).build()));
+  private final ReplicatedStore store = test.store();
   private final List<LiveView> views = new ArrayList<>();
   private final List<Checker> checkers = new ArrayList<>();
   private int compactedViews;
@@ -45,15 +43,17 @@ class LiveViewModelTest {
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
   void views_underRandomWrites_areExactAtTheirRevisions(long seed) {
     Random random = new Random(seed);
-    store.watch().key("/hold", signal -> signal.events().forEach(e -> changeMuch(random)));
+    store.watch().key("/hold", signal -> signal.events().forEach(e -> changeMuch(store, random)));
     for (int step = 0; step < 400; step++) {
       if (views.size() < 20 && random.nextInt(10) == 0) {
         open(RANGES.get(random.nextInt(RANGES.size())));
       }
       if (random.nextInt(20) == 0) {
         store.kv().put("/hold", "now");
+      } else if (random.nextInt(20) == 0) {
+        test.compactBehindWatchers(writer -> changeMuch(writer, random));
       } else {
-        change(random);
+        change(store, random);
       }
       checkAll();
     }
@@ -68,14 +68,13 @@ class LiveViewModelTest {
     checkers.add(checker);
   }
 
-  /** Called from a watcher, so that no view receives the events until it returns. */
-  private void changeMuch(Random random) {
+  private static void changeMuch(ReplicatedStore store, Random random) {
     for (int i = random.nextInt(20); i > 0; i--) {
-      change(random);
+      change(store, random);
     }
   }
 
-  private void change(Random random) {
+  private static void change(ReplicatedStore store, Random random) {
     String key = (random.nextBoolean() ? "/a/" : "/b/") + random.nextInt(6);
     switch (random.nextInt(8)) {
       case 0, 1 -> store.kv().delete(key);
@@ -83,12 +82,12 @@ class LiveViewModelTest {
           store.kv().delete(KeyRange.closedOpen(key, "/b/1".compareTo(key) > 0 ? "/b/1" : "/c"));
       case 3 ->
           store.txn().then(Op.put("/a/1", key), Op.put("/b/1", key), Op.delete("/a/2")).commit();
-      case 4 -> compact(random);
+      case 4 -> compact(store, random);
       default -> store.kv().put(key, "v" + random.nextInt(100));
     }
   }
 
-  private void compact(Random random) {
+  private static void compact(ReplicatedStore store, Random random) {
     Revision oldest = store.status().compactRevision().orElse(Revision.ZERO);
     long newest = store.status().revision().value();
     if (newest > oldest.value()) {
