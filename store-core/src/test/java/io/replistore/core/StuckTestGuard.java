@@ -20,7 +20,9 @@ import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.DynamicTestInvocationContext;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.InvocationInterceptor;
 
 /**
  * Terminates the JVM of a stuck test, after printing thread dumps of it and its child processes.
@@ -30,7 +32,11 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * <p>{@code -Dreplistore.stuck=60} allows a test 60 minutes, for runs with many seeds.
  */
 public final class StuckTestGuard
-    implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
+    implements BeforeAllCallback,
+        BeforeEachCallback,
+        AfterEachCallback,
+        AfterAllCallback,
+        InvocationInterceptor {
   private static final Duration TIMEOUT = Duration.ofMinutes(Long.getLong("replistore.stuck", 10L));
 
   /** A simulation has its own watchdog, and a campaign runs for its configured duration. */
@@ -58,6 +64,15 @@ public final class StuckTestGuard
   @Override
   public void beforeEach(ExtensionContext context) {
     watch(context);
+  }
+
+  /** The callbacks surround a whole test factory, which may have hundreds of tests. */
+  @Override
+  public void interceptDynamicTest(
+      Invocation<Void> invocation, DynamicTestInvocationContext test, ExtensionContext context)
+      throws Throwable {
+    watch(context);
+    invocation.proceed();
   }
 
   @Override
