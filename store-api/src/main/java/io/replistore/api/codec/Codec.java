@@ -2,6 +2,7 @@ package io.replistore.api.codec;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.error.InvalidArgumentException;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 
@@ -39,6 +40,17 @@ public interface Codec<T> {
    */
   T decode(Bytes bytes);
 
+  /**
+   * Returns the bytes with which exactly those keys begin whose first parts are {@code leading}.
+   * {@link io.replistore.api.keyspace.KeyQuery#startingWith} calls this method.
+   *
+   * @throws InvalidArgumentException if the keys have no such parts; by default always
+   */
+  default Bytes encodeLeading(List<?> leading) {
+    throw new InvalidArgumentException(
+        "leading parts", leading.toString(), "need a key codec from Codec.composite");
+  }
+
   /** Returns the identity codec for {@link Bytes}. */
   static Codec<Bytes> bytes() {
     return BuiltInCodecs.BYTES;
@@ -60,6 +72,34 @@ public interface Codec<T> {
    */
   static Codec<Long> int64() {
     return BuiltInCodecs.NUMBER;
+  }
+
+  /**
+   * Returns a codec for keys of several parts, which are the components of a record. The keys sort
+   * by their first part, then by their second, and so on, and {@link
+   * io.replistore.api.keyspace.KeyQuery#startingWith} selects them by their leading parts.
+   *
+   * <p><b>Encoding.</b> A key is UTF-8 text: each part in the order of declaration, followed by
+   * {@code #}. So {@code new OrderId("Ann Lee", 7)} is {@code Ann%20Lee#0000000000000000007#}. This
+   * encoding is the same in all releases. The parts have these types, and must not be null:
+   *
+   * <ul>
+   *   <li>{@code String}: the text, in which each character up to U+0025 is replaced by {@code %}
+   *       and two uppercase hexadecimal digits. These are the ASCII control characters except DEL,
+   *       the space, and {@code !"#$%}. Texts sort by code point, and may be empty.
+   *   <li>{@code long} and {@code int}: 19 decimal digits with leading zeros; for a negative number
+   *       n, {@code -} and the 19 digits of n + 2<sup>63</sup>. Numbers sort numerically.
+   *   <li>{@code UUID}: its {@link java.util.UUID#toString text}, by which it also sorts.
+   * </ul>
+   *
+   * <p>Names are not stored. You can rename a component, or change an {@code int} to a {@code
+   * long}; to add, remove or reorder components, copy the entries to a new key space. In a named
+   * module, open the record's package to {@code io.replistore.api}.
+   *
+   * @throws InvalidArgumentException if a component has another type
+   */
+  static <R extends Record> Codec<R> composite(Class<R> type) {
+    return new CompositeCodec<>(type);
   }
 
   /** Returns a codec made of two functions, which must fulfil the contract of this interface. */

@@ -1,11 +1,16 @@
 package io.replistore.api.keyspace;
 
 import io.replistore.api.Revision;
+import io.replistore.api.error.UndecodableException;
 import io.replistore.api.lease.LeaseId;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * A key of a key space with its value at some revision; see {@link io.replistore.api.KeyValue}.
+ *
+ * <p>An entry that cannot be decoded keeps its place in a page or a stream. It holds the {@link
+ * #failure} instead of its key or value, and only the accessor of that part throws.
  *
  * @param key the key
  * @param value the key's value
@@ -22,5 +27,38 @@ public record Entry<K, V>(
   public Entry {
     Objects.requireNonNull(key, "key");
     Objects.requireNonNull(value, "value");
+  }
+
+  /**
+   * Returns the key.
+   *
+   * @throws UndecodableException if it cannot be decoded
+   */
+  @Override
+  public K key() {
+    return decoded(key);
+  }
+
+  /**
+   * Returns the value.
+   *
+   * @throws UndecodableException if it cannot be decoded
+   */
+  @Override
+  public V value() {
+    return decoded(value);
+  }
+
+  /** Returns what {@link #key} or else {@link #value} throws; empty if both are decoded. */
+  public Optional<UndecodableException> failure() {
+    Object part = key instanceof UndecodableException ? key : value;
+    return part instanceof UndecodableException e ? Optional.of(e) : Optional.empty();
+  }
+
+  private static <T> T decoded(T part) {
+    if (part instanceof UndecodableException e) {
+      throw e;
+    }
+    return part;
   }
 }

@@ -31,8 +31,8 @@ import java.util.stream.Stream;
  * such as {@link NotPermittedException} for a write to a {@code readOnly()} store. If a codec
  * cannot encode a key or a value that the caller has given, the call throws the exception of the
  * codec, and nothing has changed. If it cannot decode a key or a value from the store, the call
- * throws an {@link UndecodableException} that names the key. A key whose encoding is empty throws
- * {@link EmptyKeyException}.
+ * throws an {@link UndecodableException} that names the key; in a page or a stream, only the
+ * affected {@link Entry} throws it. A key whose encoding is empty throws {@link EmptyKeyException}.
  *
  * <p><b>Transactions.</b> To use several key spaces in one transaction, encode the keys and values
  * of its operations and compares with {@link #keyOf} and {@link #valueOf}, and decode the entries
@@ -145,7 +145,6 @@ public interface KeySpace<K, V> {
    * memory; see {@link io.replistore.api.kv.KeyValueStore#range(KeyRange, UnaryOperator)}.
    *
    * @throws InvalidRangeException if the bounds of the query are not in order
-   * @throws UndecodableException if an entry cannot be decoded
    */
   Entries<K, V> entries(UnaryOperator<KeyQuery<K>> query);
 
@@ -167,8 +166,7 @@ public interface KeySpace<K, V> {
   /**
    * Streams the entries that {@code query} selects, in order and all at one revision, without
    * holding more than a page of them in memory; see {@link
-   * io.replistore.api.kv.KeyValueStore#stream(KeyRange, UnaryOperator)}. If an entry cannot be
-   * decoded, the stream operation that reaches it throws {@link UndecodableException}.
+   * io.replistore.api.kv.KeyValueStore#stream(KeyRange, UnaryOperator)}.
    *
    * @throws InvalidRangeException if the bounds of the query are not in order
    */

@@ -16,6 +16,6 @@ class Catalog {
 
   /** Returns the products whose IDs follow {@code after}, which is "" for the first page. */
   List<Entry<String, Product>> page(String after, int size) {
-    return products.entriesAfter(after, q -> q.reading(o -> o.limit(size))).entries();
+    return products.entriesAfter(after, q -> q.limit(size)).entries();
   }
 }

@@ -6,13 +6,16 @@ import io.replistore.api.KeyValue;
 import io.replistore.api.codec.Codec;
 import io.replistore.api.error.EmptyKeyException;
 import io.replistore.api.error.InvalidArgumentException;
+import io.replistore.api.error.InvalidRangeException;
 import io.replistore.api.error.UndecodableException;
 import io.replistore.api.error.UndecodableException.Part;
 import io.replistore.api.internal.ApplicationFailures;
 import io.replistore.api.keyspace.Entry;
 import io.replistore.api.keyspace.KeyQuery;
 import io.replistore.api.kv.Sort;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Converts entries of the store to entries of a key space, and back.
@@ -32,7 +35,8 @@ record EntryCodec<K, V>(Bytes prefix, Codec<K> keys, Codec<V> values) {
 
   K decodeKey(Bytes whole) {
     try {
-      return keys.decode(whole.slice(prefix.length(), whole.length()));
+      return Objects.requireNonNull(
+          keys.decode(whole.slice(prefix.length(), whole.length())), "decoded key");
     } catch (Throwable e) {
       throw new UndecodableException(whole, Part.KEY, ApplicationFailures.caught(e));
     }
@@ -40,40 +44,63 @@ record EntryCodec<K, V>(Bytes prefix, Codec<K> keys, Codec<V> values) {
 
   V decodeValue(Bytes whole, Bytes value) {
     try {
-      return values.decode(value);
+      return Objects.requireNonNull(values.decode(value), "decoded value");
     } catch (Throwable e) {
       throw new UndecodableException(whole, Part.VALUE, ApplicationFailures.caught(e));
     }
   }
 
   Entry<K, V> decode(KeyValue entry) {
+    Entry<K, V> decoded = decodeOrKeepFailure(entry);
+    if (decoded.failure().isPresent()) {
+      throw decoded.failure().get();
+    }
+    return decoded;
+  }
+
+  /** For pages and streams, whose other entries must stay readable. */
+  Entry<K, V> decodeOrKeepFailure(KeyValue entry) {
     return new Entry<>(
-        decodeKey(entry.key()),
-        decodeValue(entry.key(), entry.value()),
+        orFailure(() -> decodeKey(entry.key())),
+        orFailure(() -> decodeValue(entry.key(), entry.value())),
         entry.createRevision(),
         entry.modRevision(),
         entry.version(),
         entry.lease());
   }
 
-  /** All keys of the key space. The key that equals the prefix is not one of them. */
-  KeyRange all() {
-    return from(prefix.concat(Bytes.of((byte) 0)));
+  // Entry never returns the failure as a T. A component of its own would appear in the JSON and
+  // in the record patterns of every entry.
+  @SuppressWarnings("unchecked")
+  private static <T> T orFailure(Supplier<T> decoding) {
+    try {
+      return decoding.get();
+    } catch (UndecodableException e) {
+      return (T) e;
+    }
   }
 
-  /** The keys of the key space from {@code start} on. */
-  private KeyRange from(Bytes start) {
-    Bytes end = KeyRange.prefix(prefix).endExclusive();
-    return end == null ? KeyRange.atLeast(start) : KeyRange.closedOpen(start, end);
+  /** All keys of the key space. The key that equals the prefix is not one of them. */
+  KeyRange all() {
+    return KeyRange.prefix(prefix).after(prefix);
   }
 
   KeyRange range(KeyQuery<K> query) {
-    Bytes start = query.from().map(this::keyOf).orElse(all().start());
-    Optional<Bytes> end = query.before().map(this::keyOf);
-    if (end.isPresent() && query.from().isEmpty() && end.get().compareTo(start) <= 0) {
-      return KeyRange.none();
+    Optional<Bytes> from = query.from().map(this::keyOf);
+    Optional<Bytes> before = query.before().map(this::keyOf);
+    if (from.isPresent() && before.isPresent() && from.get().compareTo(before.get()) >= 0) {
+      throw new InvalidRangeException(from.get(), before.get());
     }
-    return end.isPresent() ? KeyRange.closedOpen(start, end.get()) : from(start);
+    KeyRange matching =
+        query.leadingParts().isEmpty()
+            ? all()
+            : KeyRange.prefix(prefix.concat(keys.encodeLeading(query.leadingParts())));
+    KeyRange range =
+        KeyRange.atLeast(
+            from.filter(key -> key.compareTo(matching.start()) > 0).orElse(matching.start()));
+    Bytes end = matching.endExclusive();
+    range = end == null ? range : range.before(end);
+    return before.isPresent() ? range.before(before.get()) : range;
   }
 
   /** The keys of {@code query} that follow {@code key} in its order. */

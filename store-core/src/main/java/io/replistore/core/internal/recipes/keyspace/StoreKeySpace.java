@@ -126,13 +126,16 @@ public final class StoreKeySpace<K, V> implements KeySpace<K, V> {
   private Entries<K, V> read(KeyRange range, KeyQuery<K> query) {
     RangeResult result = store.kv().range(range, o -> withValues(query));
     return new Entries<>(
-        result.header(), result.keyValues().stream().map(coding::decode).toList(), result.more());
+        result.header(),
+        result.keyValues().stream().map(coding::decodeOrKeepFailure).toList(),
+        result.more());
   }
 
   @Override
   public Stream<Entry<K, V>> stream(UnaryOperator<KeyQuery<K>> query) {
     KeyQuery<K> chosen = query.apply(KeyQuery.all());
-    return store.kv().stream(coding.range(chosen), o -> withValues(chosen)).map(coding::decode);
+    return store.kv().stream(coding.range(chosen), o -> withValues(chosen))
+        .map(coding::decodeOrKeepFailure);
   }
 
   private static RangeOptions withValues(KeyQuery<?> query) {

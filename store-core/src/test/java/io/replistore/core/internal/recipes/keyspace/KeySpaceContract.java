@@ -22,6 +22,7 @@ import io.replistore.api.kv.Op;
 import io.replistore.api.lease.Lease;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -169,9 +170,56 @@ public abstract class KeySpaceContract {
               assertThat(e).hasMessageContaining("/stock/b");
               assertThat(e).hasCauseInstanceOf(InvalidArgumentException.class);
             });
-    assertThatThrownBy(stock::entries).isInstanceOf(UndecodableException.class);
-    assertThatThrownBy(() -> stock.stream().count()).isInstanceOf(UndecodableException.class);
     assertThat(stock.get("a")).isPresent();
+  }
+
+  @Test
+  void undecodableValue_keepsItsPlaceInPagesAndStreams_S3_22() {
+    stock.put("a", 1L);
+    store.kv().put("/stock/b", "seven");
+    stock.put("c", 3L);
+
+    List<Entry<String, Long>> page = stock.entries(q -> q.limit(2)).entries();
+    Entry<String, Long> bad = page.getLast();
+
+    assertThat(page.getFirst().value()).isEqualTo(1);
+    assertThat(page.getFirst().failure()).isEmpty();
+    assertThatThrownBy(bad::value).isSameAs(bad.failure().orElseThrow());
+    assertThat(keys(stock.entriesAfter(bad.key(), q -> q).entries())).containsExactly("c");
+    assertThat(keys(stock.stream().toList())).containsExactly("a", "b", "c");
+    assertThatThrownBy(() -> stock.stream().mapToLong(Entry::value).sum())
+        .isInstanceOf(UndecodableException.class);
+    assertThat(stock.compareAndSet("b", bad.modRevision(), 7L)).isPresent();
+  }
+
+  @Test
+  void valueDecodedAsNull_isUndecodableAndNotAbsent() {
+    Codec<Long> broken = Codec.of(Codec.int64()::encode, Map.<Bytes, Long>of()::get);
+    KeySpace<String, Long> space = store.coordination().keySpace("/stock/", Codec.utf8(), broken);
+    space.put("a", 1L);
+
+    assertThat(space.entries().entries().getFirst().failure()).isPresent();
+    assertThatThrownBy(() -> store.coordination().stm().run(tx -> tx.get(space, "a")))
+        .isInstanceOf(UndecodableException.class);
+  }
+
+  record Shelf(String aisle, long number) {}
+
+  @Test
+  void startingWith_inANamespace_selectsWholeParts_S3_21() {
+    KeySpace<Shelf, Long> shelves =
+        store
+            .namespace("/team/")
+            .coordination()
+            .keySpace("/s/", Codec.composite(Shelf.class), Codec.int64());
+    List.of(new Shelf("a", 10), new Shelf("ab", 1), new Shelf("a", 9))
+        .forEach(shelf -> shelves.put(shelf, shelf.number()));
+
+    assertThat(shelves.stream(q -> q.startingWith("a")).map(Entry::value)).containsExactly(9L, 10L);
+    assertThat(shelves.stream(q -> q.startingWith("a", 10)).map(Entry::value)).containsExactly(10L);
+    assertThatThrownBy(() -> stock.entries(q -> q.startingWith("a")))
+        .isInstanceOf(InvalidArgumentException.class)
+        .hasMessageContaining("Codec.composite");
   }
 
   @Test
@@ -179,7 +227,11 @@ public abstract class KeySpaceContract {
     Bytes foreign = Bytes.utf8("/stock/").concat(Bytes.of((byte) 0xff));
     store.kv().put(foreign, Codec.int64().encode(7L));
 
-    assertThatThrownBy(() -> stock.entries())
+    Entry<String, Long> entry = stock.entries().entries().getFirst();
+
+    assertThat(entry.value()).isEqualTo(7);
+    assertThatThrownBy(entry::key)
+        .isSameAs(entry.failure().orElseThrow())
         .isInstanceOfSatisfying(
             UndecodableException.class,
             e -> {

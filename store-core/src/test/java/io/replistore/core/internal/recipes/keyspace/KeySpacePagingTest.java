@@ -35,7 +35,7 @@ class KeySpacePagingTest {
 
   @Test
   void entriesAfter_ascending_continuesWithinTheBounds() {
-    UnaryOperator<KeyQuery<Long>> query = q -> q.from(-2L).before(3L).reading(o -> o.limit(2));
+    UnaryOperator<KeyQuery<Long>> query = q -> q.from(-2L).before(3L).limit(2);
 
     Entries<Long, String> page = numbers.entriesAfter(-1L, query);
 
