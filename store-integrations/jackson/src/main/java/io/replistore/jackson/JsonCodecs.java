@@ -12,8 +12,10 @@ import java.lang.reflect.Type;
  *     store.coordination().keySpace("/orders/", Codec.utf8(), json.of(Order.class));
  * }</pre>
  *
- * <p>During a rolling upgrade, members may run different versions of the application. So configure
- * the mapper to accept unknown properties, and add only optional properties.
+ * <p>During a deployment, two versions of the application share the values, and a write replaces
+ * the whole value. So give each stored record a component that carries the properties of later
+ * versions, a map annotated with {@code JsonAnyGetter} and {@code JsonAnySetter}, pass it on
+ * whenever you copy the record, and add only nullable properties.
  */
 public interface JsonCodecs {
   default <T> Codec<T> of(Class<T> type) {

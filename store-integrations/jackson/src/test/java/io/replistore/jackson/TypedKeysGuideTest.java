@@ -36,9 +36,9 @@ class TypedKeysGuideTest {
     assertThat(store.kv().get("/orders/7").utf8()).contains("\"state\":\"paid\"");
 
     List.of("2", "3", "8").forEach(id -> orders.put(id, paid));
-    Entries<String, Order> page = orders.entries(q -> q.from("3").reading(o -> o.limit(2)));
-    String last = page.entries().get(page.entries().size() - 1).key();
-    Entries<String, Order> next = orders.entriesAfter(last, q -> q.reading(o -> o.limit(2)));
+    Entries<String, Order> page = orders.entries(q -> q.from("3").limit(2));
+    String last = page.entries().getLast().key();
+    Entries<String, Order> next = orders.entriesAfter(last, q -> q.limit(2));
 
     assertThat(page.entries()).extracting(Entry::key).containsExactly("3", "7");
     assertThat(page.more()).isTrue();

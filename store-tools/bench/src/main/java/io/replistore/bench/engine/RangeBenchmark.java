@@ -1,6 +1,10 @@
 package io.replistore.bench.engine;
 
+import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
+import io.replistore.api.codec.Codec;
+import io.replistore.api.keyspace.Entries;
+import io.replistore.api.keyspace.KeySpace;
 import io.replistore.api.kv.RangeResult;
 import io.replistore.bench.engine.GetBenchmark.Bare;
 import io.replistore.bench.engine.GetBenchmark.Loaded;
@@ -13,6 +17,7 @@ import org.openjdk.jmh.annotations.Measurement;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Scope;
+import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 import org.openjdk.jmh.infra.Blackhole;
@@ -43,6 +48,30 @@ public class RangeBenchmark {
     int start = start();
     KeyRange range = KeyRange.closedOpen(loaded.keys[start], loaded.keys[start + LENGTH]);
     return loaded.store.kv().range(range, o -> o.serializable());
+  }
+
+  record Key(String tenant, long number) {}
+
+  /** Composite keys of 10 tenants. */
+  @State(Scope.Benchmark)
+  public static class Tenants {
+    KeySpace<Key, Bytes> space;
+
+    @Setup
+    public void setUp(Loaded loaded) {
+      space =
+          loaded.store.coordination().keySpace("/t/", Codec.composite(Key.class), Codec.bytes());
+      for (int i = 0; i < 10 * LENGTH; i++) {
+        space.put(new Key("tenant-" + i % 10, i), Dataset.value(i));
+      }
+    }
+  }
+
+  /** The 100 composite keys with one leading part, decoded. */
+  @Benchmark
+  public Entries<Key, Bytes> leadingPart(Tenants tenants) {
+    String tenant = "tenant-" + random.nextInt(10);
+    return tenants.space.entries(q -> q.startingWith(tenant).reading(o -> o.serializable()));
   }
 
   /** The same bytes, each key and value copied out. */
