@@ -134,7 +134,8 @@ public interface ReplicatedStore extends AutoCloseable {
    * the prefix. No call on it reads, counts, compares, watches or modifies a key outside of it,
    * whatever range it is given: {@link KeyRange#all()} means all keys of the namespace, and {@link
    * KeyRange#atLeast} ends where the namespace ends. The key that equals the prefix is not part of
-   * the namespace, because it would be empty there.
+   * the namespace, because it would be empty there. The guards and operations that a recipe
+   * supplies are the exception: they keep the keys of their recipe, in every namespace.
    *
    * <p><b>Shared state.</b> Revisions, history, leases, limits, the quota, {@link #status()} and
    * {@link #metrics()} are those of the whole store. So the revision also grows with writes outside

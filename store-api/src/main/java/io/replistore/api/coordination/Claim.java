@@ -99,7 +99,7 @@ public interface Claim extends Fenced, AutoCloseable {
 
   /**
    * The operations that remove the item (three deletes), to be used in a transaction that has
-   * {@link #guard} as a condition.
+   * {@link #guard} as a condition. Like the guard, they work in every namespace of the store.
    */
   List<Op> completion();
 

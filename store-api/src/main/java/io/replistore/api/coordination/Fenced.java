@@ -28,9 +28,8 @@ public interface Fenced {
   FencingToken token();
 
   /**
-   * A condition for transactions that is true only while the resource is held. The condition must
-   * be used on the store or namespace that the resource was obtained from. Once the condition is
-   * false, it stays false.
+   * A condition for transactions that is true only while the resource is held. Once it is false, it
+   * stays false. It works in every namespace of the store; see {@link Compare.Guard}.
    */
   Compare guard();
 

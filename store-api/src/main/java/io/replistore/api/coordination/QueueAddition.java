@@ -18,9 +18,9 @@ import java.util.List;
  *     .succeeded();
  * }</pre>
  *
- * <p>Use an addition once, and on the store or namespace that the queue came from. A transaction
- * can add several items, but only one to each queue that has a {@link QueueOptions#sizeMax}; a
- * second one is rejected with {@link io.replistore.api.error.DuplicateKeyException}.
+ * <p>Use an addition once, in any namespace of the queue's store. A transaction can add several
+ * items, but only one to each queue that has a {@link QueueOptions#sizeMax}; a second one is
+ * rejected with {@link io.replistore.api.error.DuplicateKeyException}.
  *
  * @param guard the conditions for the transaction. They are false while this item is in the queue,
  *     and, with a {@code sizeMax}, if the queue may have filled up meanwhile: retry with a new

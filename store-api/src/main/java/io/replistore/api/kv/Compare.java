@@ -99,6 +99,14 @@ public sealed interface Compare {
     }
   }
 
+  /**
+   * A condition that a recipe supplies, such as the guard of a lock. It keeps its meaning in every
+   * namespace of the recipe's store; {@link #range} has the keys as the recipe's namespace sees
+   * them. A transaction throws {@link io.replistore.api.error.InvalidArgumentException} for a guard
+   * of another store, and for any other implementation of this interface.
+   */
+  non-sealed interface Guard extends Compare {}
+
   /** Holds if the key exists. */
   static Compare exists(String key) {
     return exists(Bytes.utf8(key));

@@ -28,6 +28,7 @@ import io.replistore.core.internal.frontend.Backend;
 import io.replistore.core.internal.frontend.Callbacks;
 import io.replistore.core.internal.frontend.StoreCalls;
 import io.replistore.core.internal.recipes.runtime.LocalRenewals;
+import io.replistore.core.internal.recipes.runtime.StoreIdentity;
 import io.replistore.core.internal.recipes.session.SessionJournal;
 import io.replistore.core.internal.store.members.ClusterVersion;
 import java.time.Duration;
@@ -49,6 +50,7 @@ final class EngineBackend implements Backend {
   private final RequestProposer ownRequests;
   private final EngineLeases leases;
   private final EngineUsage usage;
+  private final StoreIdentity identity;
   private final Supplier<LeaseAuthority> authority;
 
   EngineBackend(
@@ -69,6 +71,7 @@ final class EngineBackend implements Backend {
         new RequestProposer(state, dependencies.ownWrites(), barrier, cluster::version, timeout);
     leases = new EngineLeases(state, reader, requests, authority, timeout);
     usage = new EngineUsage(state);
+    identity = () -> cluster.history(state.members().table().clusterId());
   }
 
   @Override
@@ -93,7 +96,7 @@ final class EngineBackend implements Backend {
   private StoreCalls calls(
       Callbacks callbacks, RequestProposer ofKeys, RequestProposer ofTxns, EngineLeases grants) {
     EngineKeyValueStore keys = new EngineKeyValueStore(reader, ofKeys);
-    TxnCommitter txns = new TxnCommitter(reader, ofTxns, timeout);
+    TxnCommitter txns = new TxnCommitter(reader, ofTxns, identity, timeout);
     return new StoreCalls(
         keys, txns::commit, grants, new Async(callbacks, keys, txns, grants, ofTxns, null));
   }
@@ -132,6 +135,11 @@ final class EngineBackend implements Backend {
   @Override
   public long epoch() {
     return state.serving().now().epoch();
+  }
+
+  @Override
+  public StoreIdentity identity() {
+    return identity;
   }
 
   @Override
@@ -248,7 +256,7 @@ final class EngineBackend implements Backend {
 
     @Override
     public Optional<WriteId> writeId(UUID request) {
-      long history = history();
+      long history = identity.history();
       return history == 0
           ? Optional.empty()
           : Optional.of(new WriteId(history, state.machine().appliedIndex(), request));
@@ -259,16 +267,12 @@ final class EngineBackend implements Backend {
       return through(writes, Objects.requireNonNull(write, "id"));
     }
 
-    private long history() {
-      return cluster.history(state.members().table().clusterId());
-    }
-
     private Async through(RequestProposer plain, @Nullable WriteId write) {
-      RequestProposer proposer = write == null ? plain : plain.once(write, this::history);
+      RequestProposer proposer = write == null ? plain : plain.once(write, identity::history);
       return new Async(
           callbacks,
           new EngineKeyValueStore(reader, proposer),
-          new TxnCommitter(reader, proposer, timeout),
+          new TxnCommitter(reader, proposer, identity, timeout),
           leases.with(proposer),
           plain,
           write);

@@ -9,6 +9,7 @@ import io.replistore.core.internal.engine.request.RequestProposer;
 import io.replistore.core.internal.frontend.BlockingCalls;
 import io.replistore.core.internal.frontend.Callbacks;
 import io.replistore.core.internal.frontend.TxnReads;
+import io.replistore.core.internal.recipes.runtime.StoreIdentity;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
@@ -20,16 +21,19 @@ import java.util.concurrent.CompletableFuture;
 final class TxnCommitter {
   private final LocalReader reader;
   private final RequestProposer requests;
+  private final StoreIdentity store;
   private final Duration defaultTimeout;
 
-  TxnCommitter(LocalReader reader, RequestProposer requests, Duration defaultTimeout) {
+  TxnCommitter(
+      LocalReader reader, RequestProposer requests, StoreIdentity store, Duration defaultTimeout) {
     this.reader = reader;
     this.requests = requests;
+    this.store = store;
     this.defaultTimeout = defaultTimeout;
   }
 
-  TxnResult commit(TxnRequest request, TxnOptions options) {
-    requests.validator().checkTxn(request);
+  TxnResult commit(TxnRequest given, TxnOptions options) {
+    TxnRequest request = requests.validator().checkTxn(given, store);
     if (request.onlyReads()) {
       Duration timeout = options.timeout().orElse(defaultTimeout);
       return reader
@@ -45,8 +49,8 @@ final class TxnCommitter {
   }
 
   CompletableFuture<TxnResult> commitAsync(
-      TxnRequest request, TxnOptions options, Callbacks callbacks) {
-    requests.validator().checkTxn(request);
+      TxnRequest given, TxnOptions options, Callbacks callbacks) {
+    TxnRequest request = requests.validator().checkTxn(given, store);
     if (request.onlyReads()) {
       Duration timeout = options.timeout().orElse(defaultTimeout);
       return reader

@@ -6,6 +6,7 @@ import io.replistore.api.watch.WatchOptions;
 import io.replistore.api.watch.Watcher;
 import io.replistore.core.internal.common.time.Ages;
 import io.replistore.core.internal.recipes.runtime.LocalRenewals;
+import io.replistore.core.internal.recipes.runtime.StoreIdentity;
 import io.replistore.core.internal.recipes.session.SessionJournal;
 import java.time.Duration;
 
@@ -43,6 +44,8 @@ public interface Backend {
 
   /** Increases when the data is replaced. Revisions of different epochs are not comparable. */
   long epoch();
+
+  StoreIdentity identity();
 
   Ages ages();
 

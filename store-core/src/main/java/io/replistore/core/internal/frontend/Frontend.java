@@ -13,6 +13,7 @@ import io.replistore.core.internal.recipes.config.OpenConfigViews;
 import io.replistore.core.internal.recipes.coordination.Recipes;
 import io.replistore.core.internal.recipes.runtime.AsyncCalls;
 import io.replistore.core.internal.recipes.runtime.FirstLoad;
+import io.replistore.core.internal.recipes.runtime.Origin;
 import io.replistore.core.internal.recipes.runtime.RecipeContext;
 import io.replistore.core.internal.recipes.runtime.RecipeEvents;
 import io.replistore.core.internal.recipes.runtime.RecipeStore;
@@ -78,12 +79,13 @@ public final class Frontend {
 
     Callbacks own = Callbacks.ofLibrary(dependencies.ownCallbacks());
     Watches ownWatches = new FrontendWatches(backend, backend::watchOwn, this::views);
+    Origin origin = new Origin(backend.identity(), Bytes.empty());
     RecipeStore reserve =
         new RootRecipeStore(
-            owner, backend.ownCalls(own, /* usesReserve= */ true), ownWatches, null);
+            owner, origin, backend.ownCalls(own, /* usesReserve= */ true), ownWatches, null);
     recipeStore =
         new RootRecipeStore(
-            owner, backend.ownCalls(own, /* usesReserve= */ false), ownWatches, reserve);
+            owner, origin, backend.ownCalls(own, /* usesReserve= */ false), ownWatches, reserve);
 
     views = new OpenViews(viewContext(settings, dependencies, callbacks));
     sessions =

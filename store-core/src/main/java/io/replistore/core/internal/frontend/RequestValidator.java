@@ -13,6 +13,9 @@ import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.lease.LeaseId;
+import io.replistore.core.internal.frontend.scope.BoundParts;
+import io.replistore.core.internal.recipes.runtime.Origin.Bound;
+import io.replistore.core.internal.recipes.runtime.StoreIdentity;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -90,10 +93,18 @@ public final class RequestValidator {
     checkLimit("keyBytesMax", key.length(), limits.keyBytesMax());
   }
 
-  /** Checks both branches, including all nested transactions. */
-  public void checkTxn(TxnRequest request) {
-    new TxnWalk().add(request, 1, limits.txnOpsMax());
+  /**
+   * Checks both branches, including all nested transactions, and returns the request to send to
+   * {@code store}: one without {@link BoundParts}.
+   */
+  public TxnRequest checkTxn(TxnRequest request, StoreIdentity store) {
+    TxnWalk walk = new TxnWalk();
+    walk.add(request, 1, limits.txnOpsMax());
+    if (walk.hasBoundParts) {
+      return checkTxn(new BoundParts(store).resolve(request), store);
+    }
     TxnFootprint.check(request);
+    return request;
   }
 
   /**
@@ -103,6 +114,7 @@ public final class RequestValidator {
    */
   private final class TxnWalk {
     private long bytes;
+    private boolean hasBoundParts;
 
     void add(TxnRequest request, int depth, int budget) {
       checkLimit("txnDepthMax", depth, TXN_DEPTH_MAX);
@@ -113,6 +125,9 @@ public final class RequestValidator {
       int used = limits.txnOpsMax() - budget;
       checkLimit("txnOpsMax", (long) used + ops, limits.txnOpsMax());
       addBytes(request.compares().stream().mapToLong(RequestValidator.this::compareBytes).sum());
+      for (Compare compare : request.compares()) {
+        hasBoundParts |= compare instanceof Compare.Guard;
+      }
       addAll(request.success(), depth, budget - ops);
       addAll(request.failure(), depth, budget - ops);
     }
@@ -120,7 +135,9 @@ public final class RequestValidator {
     private void addAll(List<Op> ops, int depth, int budget) {
       addBytes(ops.stream().mapToLong(RequestValidator.this::opBytes).sum());
       for (Op op : ops) {
-        if (op instanceof Op.Nested nested) {
+        if (Bound.in(op) != null) {
+          hasBoundParts = true;
+        } else if (op instanceof Op.Nested nested) {
           add(nested.request(), depth + 1, budget);
         }
       }

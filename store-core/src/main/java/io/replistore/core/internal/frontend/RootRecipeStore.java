@@ -1,7 +1,6 @@
 package io.replistore.core.internal.frontend;
 
 import io.replistore.api.AsyncStore;
-import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.Cluster;
 import io.replistore.api.cluster.StoreStatus;
@@ -9,6 +8,7 @@ import io.replistore.api.kv.KeyValueStore;
 import io.replistore.api.kv.Txn;
 import io.replistore.api.lease.Leases;
 import io.replistore.api.watch.Watches;
+import io.replistore.core.internal.recipes.runtime.Origin;
 import io.replistore.core.internal.recipes.runtime.RecipeStore;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +19,11 @@ import org.jspecify.annotations.Nullable;
  * @param reserve the variant with the reserve; null if this is that variant
  */
 record RootRecipeStore(
-    ReplicatedStore owner, StoreCalls calls, Watches watch, @Nullable RecipeStore reserve)
+    ReplicatedStore owner,
+    Origin origin,
+    StoreCalls calls,
+    Watches watch,
+    @Nullable RecipeStore reserve)
     implements RecipeStore {
   @Override
   public KeyValueStore kv() {
@@ -49,11 +53,6 @@ record RootRecipeStore(
   @Override
   public StoreStatus status() {
     return owner.status();
-  }
-
-  @Override
-  public Bytes prefix() {
-    return Bytes.empty();
   }
 
   @Override

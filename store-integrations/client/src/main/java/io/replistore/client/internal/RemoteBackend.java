@@ -31,6 +31,7 @@ import io.replistore.core.internal.frontend.Callbacks;
 import io.replistore.core.internal.frontend.LatencyRecorder;
 import io.replistore.core.internal.frontend.StoreCalls;
 import io.replistore.core.internal.frontend.StoreSettings;
+import io.replistore.core.internal.recipes.runtime.StoreIdentity;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -121,6 +122,11 @@ final class RemoteBackend implements Backend {
   @Override
   public long epoch() {
     return position.epoch();
+  }
+
+  @Override
+  public StoreIdentity identity() {
+    return position;
   }
 
   @Override

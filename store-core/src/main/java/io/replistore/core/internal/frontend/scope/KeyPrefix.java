@@ -157,11 +157,14 @@ final class KeyPrefix {
     };
   }
 
-  /** Converts the key in {@code failure}, if it has one, to the key of the namespace. */
+  /**
+   * Converts the key in {@code failure}, if it has one, to the key of the namespace. A key outside,
+   * which only a recipe's operation can name, stays whole.
+   */
   StoreException own(StoreException failure) {
     if (failure instanceof KeyNotFoundException missing) {
       return new KeyNotFoundException(own(missing.key()));
-    } else if (failure instanceof DuplicateKeyException duplicate) {
+    } else if (failure instanceof DuplicateKeyException duplicate && isInside(duplicate.key())) {
       return new DuplicateKeyException(own(duplicate.key()));
     }
     return failure;

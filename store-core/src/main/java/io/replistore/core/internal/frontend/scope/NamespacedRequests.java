@@ -5,8 +5,12 @@ import io.replistore.api.internal.WriteCondition;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnRequest;
+import io.replistore.core.internal.recipes.runtime.Origin.Bound;
 
-/** Converts the keys in requests from keys of a namespace to whole keys. */
+/**
+ * Converts the keys in requests from keys of a namespace to whole keys, except in {@link
+ * BoundParts}.
+ */
 record NamespacedRequests(KeyPrefix prefix) {
   TxnRequest txn(TxnRequest request) {
     return new TxnRequest(
@@ -29,6 +33,7 @@ record NamespacedRequests(KeyPrefix prefix) {
           new Compare.OfNumber(range, target, operator, operand);
       case Compare.OfValue(_, var operator, var operand) ->
           new Compare.OfValue(range, operator, operand);
+      case Compare.Guard guard -> guard;
     };
   }
 
@@ -37,7 +42,7 @@ record NamespacedRequests(KeyPrefix prefix) {
       case Op.Put(var key, var value, var options) -> new Op.Put(prefix.whole(key), value, options);
       case Op.Range(var range, var options) -> new Op.Range(prefix.whole(range), options);
       case Op.Delete(var range, var options) -> new Op.Delete(prefix.whole(range), options);
-      case Op.Nested(var request) -> new Op.Nested(txn(request));
+      case Op.Nested(var request) -> Bound.in(op) == null ? new Op.Nested(txn(request)) : op;
     };
   }
 }

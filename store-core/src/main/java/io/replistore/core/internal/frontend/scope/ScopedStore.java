@@ -25,6 +25,7 @@ import io.replistore.api.lease.Leases;
 import io.replistore.api.maintenance.Maintenance;
 import io.replistore.api.watch.Watches;
 import io.replistore.core.internal.recipes.coordination.Recipes;
+import io.replistore.core.internal.recipes.runtime.Origin;
 import io.replistore.core.internal.recipes.runtime.RecipeStore;
 import java.time.Duration;
 import java.util.Objects;
@@ -226,8 +227,9 @@ public final class ScopedStore implements ReplicatedStore {
     }
 
     @Override
-    public Bytes prefix() {
-      return whole.prefix().concat(prefix.place(Bytes.empty()));
+    public Origin origin() {
+      Origin outer = whole.origin();
+      return new Origin(outer.store(), outer.prefix().concat(prefix.place(Bytes.empty())));
     }
 
     @Override

@@ -54,7 +54,11 @@ public abstract class LockHandle implements Fenced {
 
   @Override
   public Compare guard() {
-    return Compare.createRevision(acquisition.key()).isEqualTo(acquisition.token());
+    return acquisition
+        .session()
+        .store()
+        .origin()
+        .bind(Compare.createRevision(acquisition.key()).isEqualTo(acquisition.token()));
   }
 
   @Override

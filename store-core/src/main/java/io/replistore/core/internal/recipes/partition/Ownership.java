@@ -236,7 +236,10 @@ final class Ownership implements HeldPartition {
 
   @Override
   public Compare guard() {
-    return Compare.createRevision(context.keys().ownerKey(number)).isEqualTo(token);
+    return session
+        .store()
+        .origin()
+        .bind(Compare.createRevision(context.keys().ownerKey(number)).isEqualTo(token));
   }
 
   @Override

@@ -14,6 +14,7 @@ import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.kv.TxnResult;
 import io.replistore.core.internal.recipes.runtime.ConflictRetry;
 import io.replistore.core.internal.recipes.runtime.Nonces;
+import io.replistore.core.internal.recipes.runtime.Origin;
 import io.replistore.core.internal.recipes.runtime.RecipeStore;
 import io.replistore.core.internal.recipes.runtime.RequestTimeouts;
 import io.replistore.core.internal.recipes.runtime.RevisionStamps;
@@ -71,7 +72,9 @@ final class QueueProducer {
     if (isBounded()) {
       guard.addAll(guardOfAddition());
     }
-    return new QueueAddition(guard, counted(puts(id, value)));
+    Origin origin = queue.store().origin();
+    return new QueueAddition(
+        guard.stream().map(origin::bind).toList(), origin.bind(counted(puts(id, value))));
   }
 
   /** A dead-letter queue accepts every item. */

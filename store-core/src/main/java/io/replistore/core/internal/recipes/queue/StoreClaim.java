@@ -165,13 +165,17 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
 
   @Override
   public Compare guard() {
+    return storage.store().origin().bind(isClaimed());
+  }
+
+  private Compare isClaimed() {
     return Compare.createRevision(storage.keys().claim(id())).isEqualTo(since());
   }
 
   @Override
   public List<Op> completion() {
     isCompletionShared = true;
-    return storage.keys().completion(id());
+    return storage.store().origin().bind(storage.keys().completion(id()));
   }
 
   @Override
@@ -313,7 +317,7 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
   }
 
   private TxnRequest completionRequest() {
-    return TxnRequest.when(guard()).then(removal());
+    return TxnRequest.when(isClaimed()).then(removal());
   }
 
   private void onCompletion(TxnResult result) {
@@ -338,7 +342,7 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
 
   private TxnResult commitRedrive(QueueStorage origin) {
     try {
-      return new QueueProducer(origin).readmit(before().record(), value(), guard(), removal());
+      return new QueueProducer(origin).readmit(before().record(), value(), isClaimed(), removal());
     } catch (IndeterminateException e) {
       apply(Change.REDRIVE_IN_DOUBT);
       throw e;
@@ -477,7 +481,7 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
   }
 
   private Write write(List<Op> ops, List<Op> bare, Consumer<TxnResult> onResponse) {
-    TxnRequest guarded = TxnRequest.when(guard());
+    TxnRequest guarded = TxnRequest.when(isClaimed());
     return new Write(session, since(), guarded.then(ops), guarded.then(bare), onResponse);
   }
 

@@ -31,7 +31,12 @@ public interface RecipeStore {
   StoreStatus status();
 
   /** The prefix of this scope's keys in the whole store; empty outside a namespace. */
-  Bytes prefix();
+  default Bytes prefix() {
+    return origin().prefix();
+  }
+
+  /** Binds the guards and operations that the application receives to this scope. */
+  Origin origin();
 
   /**
    * The same scope with a reserve above the quota for transactions and lease grants. Only for small

@@ -1,7 +1,6 @@
 package io.replistore.core.internal.recipes.coordination;
 
 import io.replistore.api.AsyncStore;
-import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.Cluster;
 import io.replistore.api.cluster.StoreStatus;
@@ -9,6 +8,7 @@ import io.replistore.api.kv.KeyValueStore;
 import io.replistore.api.kv.Txn;
 import io.replistore.api.lease.Leases;
 import io.replistore.api.watch.Watches;
+import io.replistore.core.internal.recipes.runtime.Origin;
 import io.replistore.core.internal.recipes.runtime.RecipeStore;
 import java.lang.reflect.Proxy;
 
@@ -61,8 +61,8 @@ public final class RecipeStores {
     }
 
     @Override
-    public Bytes prefix() {
-      return ((StoreCoordination) proxy.coordination()).sessions.store().prefix();
+    public Origin origin() {
+      return ((StoreCoordination) proxy.coordination()).sessions.store().origin();
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.replistore.api.Bytes;
 import io.replistore.api.Result;
 import io.replistore.api.Revision;
 import io.replistore.api.StoreLimits;
+import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.internal.ExtensionNames;
 import io.replistore.api.kv.CompactResult;
 import io.replistore.api.kv.DeleteResult;
@@ -153,7 +154,22 @@ public final class KeyValueRequests {
 
   public CompletableFuture<TxnResult> txn(
       TxnRequest request, ReadConsistency consistency, Deadline deadline) {
-    validator.checkTxn(request);
+    boolean knowsCluster = position.clusterId() != 0;
+    try {
+      return checkedTxn(validator.checkTxn(request, position), consistency, deadline);
+    } catch (InvalidArgumentException e) {
+      if (knowsCluster) {
+        throw e;
+      }
+      // Only a response tells whether the guard of another client or member is of this cluster.
+      return send(TxnRequest.when(), Kind.SERIALIZABLE, Map.of(), deadline)
+          .thenCompose(
+              _ -> checkedTxn(validator.checkTxn(request, position), consistency, deadline));
+    }
+  }
+
+  private CompletableFuture<TxnResult> checkedTxn(
+      TxnRequest request, ReadConsistency consistency, Deadline deadline) {
     CompletableFuture<TxnResult> result =
         request.onlyReads()
             ? read(

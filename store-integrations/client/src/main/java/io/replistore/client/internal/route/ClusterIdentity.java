@@ -38,8 +38,12 @@ record ClusterIdentity(long id, long history) {
     return covers(other) || other.covers(this);
   }
 
+  long mostSpecific() {
+    return history == 0 ? id : history;
+  }
+
   @Override
   public String toString() {
-    return Long.toHexString(history == 0 ? id : history);
+    return Long.toHexString(mostSpecific());
   }
 }

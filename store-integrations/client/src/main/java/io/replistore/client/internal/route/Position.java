@@ -7,6 +7,7 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.api.internal.Log;
 import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.time.RevisionAges;
+import io.replistore.core.internal.recipes.runtime.StoreIdentity;
 import io.replistore.gateway.shaded.etcd.HeaderPb.ResponseHeader;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +18,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /**
  * How far this client has seen the cluster's history. Written on the loop, and read by any thread.
  */
-public final class Position {
+public final class Position implements StoreIdentity {
   private static final Log log = Slf4jLog.of(Position.class);
 
   private final RevisionAges ages;
@@ -47,6 +48,11 @@ public final class Position {
   /** 0 before the first response. */
   public long clusterId() {
     return cluster.id();
+  }
+
+  @Override
+  public long history() {
+    return cluster.mostSpecific();
   }
 
   ClusterIdentity cluster() {

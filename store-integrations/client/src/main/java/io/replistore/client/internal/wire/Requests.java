@@ -173,6 +173,7 @@ public final class Requests {
                   case NOT_EQUAL -> CompareResult.NOT_EQUAL;
                 });
     return switch (compare) {
+      case Compare.Guard _ -> throw new IllegalStateException("the guard was not resolved");
       case Compare.OfValue value ->
           message.setTarget(CompareTarget.VALUE).setValue(bytes(value.operand()));
       case Compare.OfNumber(_, var target, _, long operand) ->

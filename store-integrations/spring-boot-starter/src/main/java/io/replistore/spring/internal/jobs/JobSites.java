@@ -13,6 +13,7 @@ import io.replistore.api.watch.Watches;
 import io.replistore.core.internal.recipes.job.ownership.DeclaredJobs;
 import io.replistore.core.internal.recipes.job.ownership.JobSite;
 import io.replistore.core.internal.recipes.runtime.BlockedRecipes;
+import io.replistore.core.internal.recipes.runtime.Origin;
 import io.replistore.core.internal.recipes.runtime.RecipeStore;
 import io.replistore.core.internal.recipes.session.SessionSource;
 
@@ -71,8 +72,9 @@ public final class JobSites {
     }
 
     @Override
-    public Bytes prefix() {
-      return Bytes.empty();
+    public Origin origin() {
+      // A job's guard comes from the recipes behind the decorator, which know their store.
+      return new Origin(() -> 0, Bytes.empty());
     }
 
     @Override

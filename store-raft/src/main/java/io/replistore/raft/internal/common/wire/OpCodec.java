@@ -217,6 +217,7 @@ final class OpCodec {
         OPERATOR.write(out, number.operator());
         out.putLong(number.operand());
       }
+      case Compare.Guard _ -> throw new IllegalStateException("the guard was not resolved");
       case Compare.OfValue value -> {
         writeRange(out.putInt(COMPARE_VALUE), value.range());
         OPERATOR.write(out, value.operator());

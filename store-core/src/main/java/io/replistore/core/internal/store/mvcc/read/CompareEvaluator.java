@@ -53,6 +53,7 @@ public final class CompareEvaluator {
           operator.holds(Long.compare(entry == null ? 0 : number(entry, target), operand));
       case Compare.OfValue(_, var operator, var operand) ->
           entry != null && operator.holds(reader.value(key, entry).compareTo(operand));
+      case Compare.Guard _ -> throw new IllegalStateException("the guard was not resolved");
     };
   }
 
