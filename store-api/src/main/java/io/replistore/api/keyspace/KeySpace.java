@@ -3,6 +3,7 @@ package io.replistore.api.keyspace;
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
+import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.codec.Codec;
 import io.replistore.api.error.EmptyKeyException;
@@ -16,6 +17,7 @@ import io.replistore.api.view.ViewOptions;
 import io.replistore.api.watch.WatchOptions;
 import io.replistore.api.watch.Watcher;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -34,23 +36,25 @@ import java.util.stream.Stream;
  * throws an {@link UndecodableException} that names the key; in a page or a stream, only the
  * affected {@link Entry} throws it. A key whose encoding is empty throws {@link EmptyKeyException}.
  *
- * <p><b>Transactions.</b> To use several key spaces in one transaction, encode the keys and values
- * of its operations and compares with {@link #keyOf} and {@link #valueOf}, and decode the entries
- * in its results with {@link #decode}.
+ * <p><b>Transactions.</b> To change several keys or key spaces atomically, also across namespaces,
+ * use the {@linkplain io.replistore.api.stm.Stm STM}. {@link #keyOf}, {@link #range} and {@link
+ * #decode} work with plain keys, which have their meaning only in {@link #store}.
  *
  * <pre>{@code
  * KeySpace<String, Long> stock =
  *     store.coordination().keySpace("/stock/", Codec.utf8(), Codec.int64());
  * stock.put("apple", 7L);
- * Entry<String, Long> apple = stock.get("apple").orElseThrow();
- * boolean taken = stock.compareAndSet("apple", apple.modRevision(), 6L).isPresent();
+ * long left = stock.update("apple", count -> count.orElse(0L) - 1);
  * }</pre>
  *
  * @param <K> the type of the keys
  * @param <V> the type of the values
  */
 public interface KeySpace<K, V> {
-  /** The prefix of all keys, as seen in the store that this key space was obtained from. */
+  /** The store, namespace or read-only view that this key space was obtained from. */
+  ReplicatedStore store();
+
+  /** The prefix of all keys, as seen in {@link #store}. */
   Bytes prefix();
 
   /** The range of all keys of the store that belong to this key space. */
@@ -125,6 +129,16 @@ public interface KeySpace<K, V> {
    */
   Optional<Revision> compareAndSet(
       K key, Revision expected, V value, UnaryOperator<PutOptions> options);
+
+  /**
+   * Atomically replaces the value of a key with the result of {@code function}, and returns that
+   * result. The key keeps its lease or TTL. This is an {@linkplain io.replistore.api.stm.Stm STM}
+   * transaction on one key, with the same retries and exceptions.
+   *
+   * @param function receives the current value, or empty if the key does not exist. It may run
+   *     several times, so it should have no side effects. If it throws, nothing has changed
+   */
+  V update(K key, Function<Optional<V>, V> function);
 
   /** Deletes a key, and returns whether it existed. */
   boolean delete(K key);

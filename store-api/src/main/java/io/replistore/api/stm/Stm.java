@@ -1,6 +1,7 @@
 package io.replistore.api.stm;
 
 import io.replistore.api.error.ConflictException;
+import io.replistore.api.error.GuardFailedException;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.StoreClosedException;
@@ -28,8 +29,8 @@ import java.util.function.UnaryOperator;
  * if the thread was interrupted between attempts; {@link NotPermittedException} if the function
  * writes to a {@code readOnly()} store; and {@link StoreClosedException}.
  *
- * <p>Thread-safe. At either serializable level, a read-only function needs no commit and runs only
- * once, regardless of concurrent writes.
+ * <p>Thread-safe. At either serializable level, a read-only function without a guard needs no
+ * commit and runs only once, regardless of concurrent writes.
  *
  * <pre>{@code
  * Stm stm = store.coordination().stm();
@@ -68,6 +69,8 @@ public interface Stm {
    *
    * @throws X if the function throws it; nothing has been written then
    * @throws ConflictException if other clients changed the keys during every attempt; nothing has
+   *     been written
+   * @throws GuardFailedException if a {@linkplain StmContext#when guard} does not hold; nothing has
    *     been written
    */
   <T, X extends Exception> StmResult<T> call(

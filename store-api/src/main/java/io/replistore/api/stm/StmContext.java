@@ -4,11 +4,17 @@ import io.replistore.api.Bytes;
 import io.replistore.api.KeyValue;
 import io.replistore.api.Revision;
 import io.replistore.api.error.EmptyKeyException;
+import io.replistore.api.error.GuardFailedException;
+import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.LimitExceededException;
+import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.keyspace.KeySpace;
+import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.PutOptions;
+import java.util.Collection;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
@@ -23,8 +29,22 @@ import java.util.function.UnaryOperator;
  * {@link io.replistore.api.StoreLimits#txnOpsMax()} distinct keys; a call that exceeds this throws
  * {@link LimitExceededException}. Ranges cannot be read, because the commit can only check single
  * keys for changes.
+ *
+ * <p><b>Key spaces.</b> A key space always means the same keys of the store, whichever namespace it
+ * was obtained from. It must lie inside the namespace of the transaction; one that does not, or
+ * that belongs to another store, throws {@link InvalidArgumentException}. A write to a key space of
+ * a read-only view throws {@link NotPermittedException}.
  */
 public interface StmContext {
+  /**
+   * Commits only if all {@code guards} hold at that moment, for example the guard of a lock.
+   * Otherwise the transaction throws {@link GuardFailedException} and is not retried, even if it
+   * writes nothing. This applies at every isolation level. Each guard counts as a key.
+   *
+   * @throws LimitExceededException if there are too many keys
+   */
+  void when(Compare... guards);
+
   /**
    * The value of {@code key}, as this transaction has written it, or else as it is in the store;
    * empty if the key does not exist.
@@ -40,14 +60,19 @@ public interface StmContext {
   }
 
   /**
-   * The value of {@code key} in a key space of the same store; see {@link #get(Bytes)}.
+   * The value of {@code key} in a key space; see {@link #get(Bytes)}.
    *
    * @throws io.replistore.api.error.UndecodableException if the value cannot be decoded
    */
-  default <K, V> Optional<V> get(KeySpace<K, V> space, K key) {
-    Bytes whole = space.keyOf(key);
-    return get(whole).map(value -> space.decodeValue(whole, value));
-  }
+  <K, V> Optional<V> get(KeySpace<K, V> space, K key);
+
+  /**
+   * Works like {@link #get(KeySpace, Object)} for each of {@code keys}, but sends at most one
+   * request. Returns the keys that exist, in the given order.
+   *
+   * @throws io.replistore.api.error.ResponseTooLargeException if the values exceed one response
+   */
+  <K, V> Map<K, V> getAll(KeySpace<K, V> space, Collection<? extends K> keys);
 
   /**
    * The revision of the latest put of {@code key} in the store, ignoring the writes of this
@@ -86,10 +111,13 @@ public interface StmContext {
     put(Bytes.utf8(key), Bytes.utf8(value));
   }
 
-  /** Puts into a key space of the same store; see {@link #put(Bytes, Bytes, UnaryOperator)}. */
+  /** Puts with the default options; see {@link #put(KeySpace, Object, Object, UnaryOperator)}. */
   default <K, V> void put(KeySpace<K, V> space, K key, V value) {
-    put(space.keyOf(key), space.valueOf(value));
+    put(space, key, value, o -> o);
   }
+
+  /** Puts into a key space; see {@link #put(Bytes, Bytes, UnaryOperator)}. */
+  <K, V> void put(KeySpace<K, V> space, K key, V value, UnaryOperator<PutOptions> options);
 
   /**
    * Deletes {@code key} when the transaction commits. If a key is written several times, the last
@@ -105,8 +133,6 @@ public interface StmContext {
     delete(Bytes.utf8(key));
   }
 
-  /** Deletes from a key space of the same store; see {@link #delete(Bytes)}. */
-  default <K, V> void delete(KeySpace<K, V> space, K key) {
-    delete(space.keyOf(key));
-  }
+  /** Deletes from a key space; see {@link #delete(Bytes)}. */
+  <K, V> void delete(KeySpace<K, V> space, K key);
 }

@@ -22,17 +22,14 @@ class TypedKeysGuideTest {
   record Order(String customer, String state) {}
 
   @Test
-  void orders_areSwappedPagedAndViewed() {
+  void orders_areUpdatedPagedAndViewed() {
     JsonCodecs json = new JacksonCodecs(JsonMapper.builder().build());
     KeySpace<String, Order> orders =
         store.coordination().keySpace("/orders/", Codec.utf8(), json.of(Order.class));
 
     orders.put("7", new Order("ann", "new"));
-    Entry<String, Order> seen = orders.get("7").orElseThrow();
-    Order paid = new Order(seen.value().customer(), "paid");
-    boolean swapped = orders.compareAndSet("7", seen.modRevision(), paid).isPresent();
+    Order paid = orders.update("7", order -> new Order(order.orElseThrow().customer(), "paid"));
 
-    assertThat(swapped).isTrue();
     assertThat(store.kv().get("/orders/7").utf8()).contains("\"state\":\"paid\"");
 
     List.of("2", "3", "8").forEach(id -> orders.put(id, paid));

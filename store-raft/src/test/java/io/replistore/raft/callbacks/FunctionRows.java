@@ -87,6 +87,13 @@ final class FunctionRows {
               fault.assertPassedOn(() -> store.coordination().stm().call(txn -> fault.raise()));
             }),
         row(
+            "KeySpace.update",
+            (store, fault) -> {
+              KeySpace<String, String> keys =
+                  store.coordination().keySpace("/k/", Codec.utf8(), Codec.utf8());
+              fault.assertPassedOn(() -> keys.update("a", value -> fault.raise()));
+            }),
+        row(
             "SharedCounter.updateAndGet",
             (store, fault) -> {
               SharedCounter counter = store.coordination().counter("c");

@@ -46,6 +46,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -62,6 +63,7 @@ class NullArgumentTest {
           Map.entry(MemberId.class, MemberId.of("local")),
           Map.entry(Duration.class, Duration.ofSeconds(1)),
           Map.entry(UnaryOperator.class, UnaryOperator.identity()),
+          Map.entry(Function.class, (Function<Object, String>) _ -> "a"),
           Map.entry(WatchListener.class, (WatchListener) signal -> {}),
           Map.entry(LeadershipListener.class, (LeadershipListener) (leader, term) -> {}),
           Map.entry(Codec.class, Codec.utf8()),

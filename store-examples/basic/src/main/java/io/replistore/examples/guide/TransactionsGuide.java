@@ -2,12 +2,12 @@ package io.replistore.examples.guide;
 
 import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
-import io.replistore.api.Revision;
+import io.replistore.api.codec.Codec;
+import io.replistore.api.keyspace.KeySpace;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnResult;
 import io.replistore.core.InMemoryStore;
-import java.util.Optional;
 
 /** The snippets of transactions in docs/guide/key-value.md. */
 public final class TransactionsGuide {
@@ -36,18 +36,10 @@ public final class TransactionsGuide {
     }
   }
 
-  /** Adds 1 to the number at {@code key} with a compare-and-swap loop, and returns the sum. */
+  /** Adds 1 to the number at {@code key}, and returns the sum. */
   public static long increment(ReplicatedStore store, String key) {
-    while (true) {
-      Optional<KeyValue> current = store.kv().get(key).find();
-      long next = current.map(entry -> Long.parseLong(entry.valueUtf8())).orElse(0L) + 1;
-      Revision seen = current.map(KeyValue::modRevision).orElse(Revision.ZERO);
-
-      Compare unchanged = Compare.modRevision(key).isEqualTo(seen);
-      if (store.txn().when(unchanged).then(Op.put(key, Long.toString(next))).commit().succeeded()) {
-        return next;
-      }
-      // Another client wrote the key after the read: retry.
-    }
+    Codec<Long> decimal = Codec.utf8().as(String::valueOf, Long::valueOf);
+    KeySpace<String, Long> numbers = store.coordination().keySpace("", Codec.utf8(), decimal);
+    return numbers.update(key, number -> number.orElse(0L) + 1);
   }
 }

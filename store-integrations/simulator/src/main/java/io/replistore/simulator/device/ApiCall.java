@@ -44,7 +44,7 @@ public enum ApiCall {
       "Leases grant revoke",
       "AsyncLeases grant revoke",
       "Stm run call",
-      "KeySpace put putIfAbsent compareAndSet delete compareAndDelete",
+      "KeySpace put putIfAbsent compareAndSet update delete compareAndDelete",
       "ConfigView change",
       "Leadership proclaim",
       "Claim complete redrive",

@@ -47,6 +47,7 @@ import io.replistore.core.internal.recipes.runtime.RecipeStore;
 import io.replistore.core.internal.recipes.session.BoundSession;
 import io.replistore.core.internal.recipes.session.RecipeKind;
 import io.replistore.core.internal.recipes.session.SessionRegistry;
+import io.replistore.core.internal.recipes.stm.StmScope;
 import io.replistore.core.internal.recipes.stm.StoreStm;
 import io.replistore.core.internal.recipes.topic.StoreTopic;
 import java.time.Duration;
@@ -56,7 +57,7 @@ import java.util.function.UnaryOperator;
 
 /** The recipes of a store or scope. */
 final class StoreCoordination extends NamedRecipes
-    implements Coordination, LocalJobs.Provider, OpenConfigViews.Provider {
+    implements Coordination, LocalJobs.Provider, OpenConfigViews.Provider, StmScope.Provider {
   /** The application's view of the scope, for recipes that call its code from their watchers. */
   private final ReplicatedStore application;
 
@@ -98,7 +99,12 @@ final class StoreCoordination extends NamedRecipes
 
   @Override
   public Stm stm() {
-    return new StoreStm(application, context.limits().txnOpsMax());
+    return new StoreStm(stmScope(), context.limits().txnOpsMax());
+  }
+
+  @Override
+  public StmScope stmScope() {
+    return new StmScope(application, sessions.store().origin(), sessions::checkPermitted);
   }
 
   @Override

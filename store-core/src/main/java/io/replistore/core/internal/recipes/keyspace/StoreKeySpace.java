@@ -20,12 +20,15 @@ import io.replistore.api.kv.RangeOptions;
 import io.replistore.api.kv.RangeOptions.Projection;
 import io.replistore.api.kv.RangeResult;
 import io.replistore.api.kv.TxnResult;
+import io.replistore.api.stm.Stm;
+import io.replistore.api.stm.StmContext;
 import io.replistore.api.view.ViewOptions;
 import io.replistore.api.watch.WatchOptions;
 import io.replistore.api.watch.Watcher;
 import io.replistore.core.internal.recipes.runtime.ForwardingListener;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -42,6 +45,11 @@ public final class StoreKeySpace<K, V> implements KeySpace<K, V> {
             Objects.requireNonNull(prefix, "prefix"),
             Objects.requireNonNull(keys, "keys"),
             Objects.requireNonNull(values, "values"));
+  }
+
+  @Override
+  public ReplicatedStore store() {
+    return store;
   }
 
   @Override
@@ -90,6 +98,19 @@ public final class StoreKeySpace<K, V> implements KeySpace<K, V> {
       K key, Revision expected, V value, UnaryOperator<PutOptions> options) {
     Bytes whole = keyOf(key);
     return ifUnchanged(whole, expected, Op.put(whole, valueOf(value), options));
+  }
+
+  @Override
+  public V update(K key, Function<Optional<V>, V> function) {
+    Stm stm = store.coordination().stm();
+    return stm.call(tx -> replace(tx, key, function)).value();
+  }
+
+  private V replace(StmContext tx, K key, Function<Optional<V>, V> function) {
+    Optional<V> current = tx.get(this, key);
+    V next = Objects.requireNonNull(function.apply(current), "the function returned null");
+    tx.put(this, key, next, o -> current.isPresent() ? o.keepLease() : o);
+    return next;
   }
 
   @Override

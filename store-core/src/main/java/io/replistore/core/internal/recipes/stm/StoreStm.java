@@ -1,7 +1,6 @@
 package io.replistore.core.internal.recipes.stm;
 
 import io.replistore.api.Header;
-import io.replistore.api.ReplicatedStore;
 import io.replistore.api.error.ConflictException;
 import io.replistore.api.stm.Stm;
 import io.replistore.api.stm.StmCommit;
@@ -17,21 +16,21 @@ import java.util.function.UnaryOperator;
 
 /** Runs functions on a store, retrying on conflict until they commit. */
 public final class StoreStm implements Stm {
-  private final ReplicatedStore store;
+  private final StmScope scope;
   private final int keysMax;
   private final LongConsumer parking;
 
   /**
-   * Creates an STM on {@code store}.
+   * Creates an STM in {@code scope}.
    *
    * @param keysMax the maximum number of keys per transaction
    */
-  public StoreStm(ReplicatedStore store, int keysMax) {
-    this(store, keysMax, LockSupport::parkNanos);
+  public StoreStm(StmScope scope, int keysMax) {
+    this(scope, keysMax, LockSupport::parkNanos);
   }
 
-  StoreStm(ReplicatedStore store, int keysMax, LongConsumer parking) {
-    this.store = store;
+  StoreStm(StmScope scope, int keysMax, LongConsumer parking) {
+    this.scope = scope;
     this.keysMax = keysMax;
     this.parking = parking;
   }
@@ -43,7 +42,7 @@ public final class StoreStm implements Stm {
     KnownState known = KnownState.NOTHING;
     ConflictRetry retry = ConflictRetry.ofTransactions(parking);
     for (int number = 1; ; number++) {
-      StmTransaction attempt = new StmTransaction(store, chosen.isolation(), keysMax, known);
+      StmTransaction attempt = new StmTransaction(scope, chosen.isolation(), keysMax, known);
       Optional<T> value = runOnce(attempt, function);
       if (value.isPresent()) {
         Optional<Header> done = attempt.commit();

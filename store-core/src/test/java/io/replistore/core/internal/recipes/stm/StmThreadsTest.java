@@ -37,7 +37,7 @@ class StmThreadsTest {
   @MethodSource("seeds")
   void transfers_ofManyThreads_keepTheSum(long seed) throws Exception {
     try (ReplicatedStore store = InMemoryStore.create()) {
-      Stm stm = new StoreStm(store, 128);
+      Stm stm = store.coordination().stm();
       stm.run(tx -> {
         for (int i = 0; i < KEYS; i++) {
           tx.put("/account/" + i, "100");
@@ -94,7 +94,7 @@ class StmThreadsTest {
   void randomTransactions_ofManyThreads_areSerializableInRevisionOrder(long seed) throws Exception {
     List<Done> all = Collections.synchronizedList(new ArrayList<>());
     try (ReplicatedStore store = InMemoryStore.create()) {
-      Stm stm = new StoreStm(store, 128);
+      Stm stm = store.coordination().stm();
       inThreads(seed, random -> all.add(runRandom(stm, random)));
     }
 
