@@ -15,6 +15,7 @@ import io.replistore.api.kv.GetOptions;
 import io.replistore.api.kv.PutOptions;
 import io.replistore.api.view.ViewOptions;
 import io.replistore.api.watch.WatchOptions;
+import io.replistore.api.watch.WatchSource;
 import io.replistore.api.watch.Watcher;
 import java.util.Optional;
 import java.util.function.Function;
@@ -193,6 +194,14 @@ public interface KeySpace<K, V> {
 
   /** Watches all keys of the key space; see {@link io.replistore.api.watch.Watches#watch}. */
   Watcher watch(UnaryOperator<WatchOptions> options, KeySpaceWatcher<K, V> watcher);
+
+  /** Watches with the default options; see {@link #pull(UnaryOperator)}. */
+  default WatchSource<KeySpaceSignal<K, V>> pull() {
+    return pull(o -> o);
+  }
+
+  /** Watches all keys of the key space; see {@link io.replistore.api.watch.Watches#pull}. */
+  WatchSource<KeySpaceSignal<K, V>> pull(UnaryOperator<WatchOptions> options);
 
   /** Keeps the key space in memory with the default limits; see {@link #view(UnaryOperator)}. */
   default KeySpaceView<K, V> view() {

@@ -76,6 +76,17 @@ public interface Watches {
   }
 
   /**
+   * Watches {@code range} for a thread that pulls the signals. Registers the watch, and throws, as
+   * {@link #watch(KeyRange, UnaryOperator, WatchListener)} does. The caller must close the source.
+   */
+  WatchSource<WatchSignal> pull(KeyRange range, UnaryOperator<WatchOptions> options);
+
+  /** Watches {@code range} from now on; see {@link #pull(KeyRange, UnaryOperator)}. */
+  default WatchSource<WatchSignal> pull(KeyRange range) {
+    return pull(range, o -> o);
+  }
+
+  /**
    * Reads {@code range} linearizably, and watches it from the next revision on, so that no change
    * is missed in between. Blocks for the read, at most for the store's request timeout. The start
    * in {@code options} is ignored. The whole result is held in memory. The listener may be called

@@ -3,7 +3,8 @@
  *
  * <ul>
  *   <li>{@link Watches} registers a watch, and returns its {@link Watcher}.
- *   <li>A {@link WatchListener} receives the watcher's signals.
+ *   <li>A {@link WatchListener} receives the watcher's signals, or a thread pulls them from a
+ *       {@link WatchSource}.
  *   <li>A {@link WatchSignal} carries events, reports progress, or ends the watch.
  * </ul>
  *

@@ -4,11 +4,13 @@ import static io.replistore.core.internal.recipes.RecipeContract.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.cluster.Alarm;
 import io.replistore.api.config.ConfigView;
 import io.replistore.api.error.CompactedException;
+import io.replistore.api.watch.Event;
 import io.replistore.api.watch.WatchSignal;
 import io.replistore.api.watch.Watcher;
 import io.replistore.core.InMemoryStore;
@@ -58,6 +60,25 @@ class WatchListenersTest {
     assertThat(member.status().alarms()).isEmpty();
     watcher.close();
     assertThat(client.status().alarms()).isEmpty();
+  }
+
+  @Test
+  void source_catchesUp_reportsACompaction_andEndsWithTheClient() {
+    Duration minute = Duration.ofMinutes(1);
+    KeyRange key = KeyRange.single("/key");
+    var late = client.watch().pull(key, o -> o.from(COMPACTED));
+    var source = client.watch().pull(key);
+
+    for (int i = 0; i < 10; i++) {
+      Revision written = client.kv().put("/key", "").revision();
+      assertThat(source.next(minute).orElseThrow().events())
+          .extracting(Event::revision)
+          .containsExactly(written);
+    }
+    assertThat(late.next(minute)).containsInstanceOf(WatchSignal.Compacted.class);
+    assertThat(client.status().alarms()).isEmpty();
+    client.close();
+    assertThat(source.next(minute)).contains(new WatchSignal.Closed(null));
   }
 
   @Test

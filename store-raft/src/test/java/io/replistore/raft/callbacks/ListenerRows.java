@@ -16,7 +16,6 @@ import io.replistore.api.coordination.PartitionGroup;
 import io.replistore.api.coordination.Session;
 import io.replistore.api.error.UndecodableException;
 import io.replistore.api.keyspace.KeyChange;
-import io.replistore.api.keyspace.KeyChanges;
 import io.replistore.api.keyspace.KeySpace;
 import io.replistore.api.keyspace.KeySpaceWatcher;
 import io.replistore.api.registry.ServiceInstance;
@@ -184,15 +183,7 @@ final class ListenerRows {
   }
 
   static KeySpaceWatcher<String, String> onChanges(Consumer<KeyChange<String, String>> action) {
-    return new KeySpaceWatcher<>() {
-      @Override
-      public void onChanges(KeyChanges<String, String> batch) {
-        batch.changes().forEach(action);
-      }
-
-      @Override
-      public void onCompacted(WatchSignal.Compacted compacted) {}
-    };
+    return batch -> batch.changes().forEach(action);
   }
 
   /** Skips undecodable messages. The result completes with the cause of the subscription's end. */

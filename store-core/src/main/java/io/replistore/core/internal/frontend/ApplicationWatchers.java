@@ -52,7 +52,7 @@ record ApplicationWatchers(Backend backend, UnhandledEnds ends) implements Front
   private static boolean handles(WatchListener listener, WatchSignal end) {
     Object target = ForwardingListener.targetOf(listener);
     Class<?> type = target instanceof KeySpaceWatcher ? KeySpaceWatcher.class : WatchHandler.class;
-    return type.isInstance(target)
-        && (end instanceof WatchSignal.Compacted || UnhandledEnds.overridesOnClosed(target, type));
+    String method = end instanceof WatchSignal.Compacted ? "onCompacted" : "onClosed";
+    return type.isInstance(target) && UnhandledEnds.overrides(target, type, method);
   }
 }

@@ -75,10 +75,13 @@ public final class Frontend {
     Callbacks callbacks = Callbacks.ofApplication(callbackThreads);
     calls = backend.calls(callbacks);
     UnhandledEnds ends = new UnhandledEnds(dependencies.health().blocked(), dependencies.ticker());
-    watches = new FrontendWatches(backend, new ApplicationWatchers(backend, ends), this::views);
+    watches =
+        new FrontendWatches(
+            backend, dependencies.ticker(), new ApplicationWatchers(backend, ends), this::views);
 
     Callbacks own = Callbacks.ofLibrary(dependencies.ownCallbacks());
-    Watches ownWatches = new FrontendWatches(backend, backend::watchOwn, this::views);
+    Watches ownWatches =
+        new FrontendWatches(backend, dependencies.ticker(), backend::watchOwn, this::views);
     Origin origin = new Origin(backend.identity(), Bytes.empty());
     RecipeStore reserve =
         new RootRecipeStore(

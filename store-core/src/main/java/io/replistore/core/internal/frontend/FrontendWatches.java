@@ -6,21 +6,26 @@ import io.replistore.api.view.ViewOptions;
 import io.replistore.api.watch.SnapshotAndWatch;
 import io.replistore.api.watch.WatchListener;
 import io.replistore.api.watch.WatchOptions;
+import io.replistore.api.watch.WatchSignal;
+import io.replistore.api.watch.WatchSource;
 import io.replistore.api.watch.Watcher;
 import io.replistore.api.watch.Watches;
 import io.replistore.core.internal.recipes.view.OpenViews;
+import io.replistore.core.time.Ticker;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-/** Adds views and snapshots to the watchers of a {@link Backend}. */
+/** Adds sources, views and snapshots to the watchers of a {@link Backend}. */
 final class FrontendWatches implements Watches {
   private final Backend backend;
+  private final Ticker ticker;
   private final Opener opener;
   private final Supplier<OpenViews> views;
 
   /** Takes a supplier of the views, because the views themselves need watches. */
-  FrontendWatches(Backend backend, Opener opener, Supplier<OpenViews> views) {
+  FrontendWatches(Backend backend, Ticker ticker, Opener opener, Supplier<OpenViews> views) {
     this.backend = backend;
+    this.ticker = ticker;
     this.opener = opener;
     this.views = views;
   }
@@ -36,6 +41,12 @@ final class FrontendWatches implements Watches {
       KeyRange range, UnaryOperator<WatchOptions> options, WatchListener listener) {
     backend.checkNotStopped();
     return opener.open(range, options.apply(WatchOptions.DEFAULT), listener);
+  }
+
+  @Override
+  public WatchSource<WatchSignal> pull(KeyRange range, UnaryOperator<WatchOptions> options) {
+    backend.checkNotStopped();
+    return new PulledWatch(backend, ticker, range, options.apply(WatchOptions.DEFAULT));
   }
 
   @Override

@@ -3,13 +3,17 @@ package io.replistore.examples.guide;
 import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
+import io.replistore.api.error.CompactedException;
 import io.replistore.api.kv.RangeResult;
 import io.replistore.api.view.LiveView;
 import io.replistore.api.watch.Event;
 import io.replistore.api.watch.WatchListener;
+import io.replistore.api.watch.WatchSignal;
 import io.replistore.api.watch.Watcher;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.time.ManualTicker;
+import java.io.PrintWriter;
+import java.time.Duration;
 
 /** The snippets of docs/guide/watches.md, except for {@link ConfigCache}. */
 public final class WatchesGuide {
@@ -51,6 +55,21 @@ public final class WatchesGuide {
 
     store.kv().put("/config/limit", "5");
     watcher.close();
+  }
+
+  static void streamOrders(ReplicatedStore store, Revision from, PrintWriter out) {
+    try (var source = store.watch().pull(KeyRange.prefix("/orders/"), o -> o.from(from))) {
+      while (!out.checkError()) { // flushes, and is true once the browser has disconnected
+        if (source.next(Duration.ofSeconds(15)).orElse(null) instanceof WatchSignal.Events next) {
+          next.events().forEach(e -> out.print("data: " + e.type() + " " + e.key() + "\n"));
+          out.print("id: " + next.resumeFrom() + "\n\n");
+        } else {
+          out.print(": heartbeat\n\n");
+        }
+      }
+    } catch (CompactedException _) {
+      out.print("event: reload\ndata: compacted\n\n");
+    }
   }
 
   static void view(ReplicatedStore store) {

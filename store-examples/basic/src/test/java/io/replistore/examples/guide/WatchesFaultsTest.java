@@ -9,9 +9,13 @@ import io.replistore.api.Revision;
 import io.replistore.api.StoreLimits;
 import io.replistore.api.cluster.Alarm;
 import io.replistore.api.error.IndeterminateException;
+import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.view.LiveView;
 import io.replistore.core.testing.TestStore;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
@@ -48,6 +52,66 @@ class WatchesFaultsTest {
     WatchesGuide.listThenWatch(store);
 
     assertThat(printed.lines()).containsExactly("/config/mode");
+  }
+
+  /** Streams to a browser that runs one step at each flush, and disconnects after the last. */
+  private static String stream(ReplicatedStore store, long from, Runnable... steps) {
+    StringWriter received = new StringWriter();
+    Iterator<Runnable> remaining = List.of(steps).iterator();
+    WatchesGuide.streamOrders(
+        store,
+        Revision.of(from),
+        new PrintWriter(received) {
+          @Override
+          public boolean checkError() {
+            if (!remaining.hasNext()) {
+              return true;
+            }
+            remaining.next().run();
+            return false;
+          }
+        });
+    return received.toString();
+  }
+
+  @Test
+  void eventStream_lostResponseAndLostQuorum_deliversEachChangeOnce() {
+    String received =
+        stream(
+            store,
+            2,
+            () -> {
+              test.loseNextResponse(KeyRange.prefix("/orders/"));
+              assertThatThrownBy(() -> store.kv().put("/orders/1", ""))
+                  .isInstanceOf(IndeterminateException.class);
+              test.loseQuorum();
+            },
+            () -> {
+              test.regainQuorum();
+              store.kv().delete("/orders/1");
+            });
+
+    assertThat(received)
+        .isEqualTo("data: PUT /orders/1\nid: 3\n\ndata: DELETE /orders/1\nid: 4\n\n");
+  }
+
+  @Test
+  void eventStream_instanceCrashes_endsAndResumesOnAnother() {
+    ReplicatedStore other = test.instance("b").store();
+    store.kv().put("/orders/1", "");
+    assertThatThrownBy(() -> stream(store, 2, () -> {}, test.instance("a")::crash, () -> {}))
+        .isInstanceOf(StoreClosedException.class);
+    other.kv().put("/orders/2", "");
+
+    assertThat(stream(other, 3, () -> {})).isEqualTo("data: PUT /orders/2\nid: 4\n\n");
+  }
+
+  @Test
+  void eventStream_compaction_asksForAReload() {
+    Runnable compact = () -> test.compactBehindWatchers(other -> other.kv().put("/orders/1", ""));
+
+    assertThat(stream(store, 2, compact, () -> {})).endsWith("event: reload\ndata: compacted\n\n");
+    assertThat(store.status().alarms()).doesNotContain(Alarm.RECIPE_BLOCKED);
   }
 
   @Test

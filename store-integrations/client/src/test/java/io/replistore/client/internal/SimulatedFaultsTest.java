@@ -114,6 +114,7 @@ class SimulatedFaultsTest {
     final String key = KEYS.get(random.nextInt(KEYS.size()));
     final Watcher watcher;
     final List<Object> violations = new ArrayList<>();
+    long progressed;
     long next = 1 + random.nextInt(servers.revision() + 2);
 
     Checked() {
@@ -141,6 +142,7 @@ class SimulatedFaultsTest {
         violations.add(signal + " instead of " + expected + " from " + next);
       }
       next = covered + 1;
+      progressed = signal instanceof WatchSignal.Progress ? covered : progressed;
     }
 
     void assertComplete() {
@@ -199,6 +201,35 @@ class SimulatedFaultsTest {
     assertThat(reads).allMatch(read -> read.getNow(false));
     checked.forEach(Checked::assertComplete);
     assertThat(position.epoch()).isZero();
+  }
+
+  @Test
+  void suspendedWatcher_keepsItsServerWatch_untilItStallsAndDropsItsEvents() {
+    start(1);
+    Checked checked = new Checked();
+    servers.put("last");
+    loop.advance(TIMEOUT);
+    servers.lastWatchStart = 0;
+
+    checked.watcher.suspend();
+    servers.put(checked.key);
+    loop.advance(Duration.ofMillis(900));
+    checked.watcher.resume();
+    loop.advance(Duration.ofMillis(900));
+    assertThat(checked.next).isEqualTo(servers.revision() + 1);
+    assertThat(servers.lastWatchStart).isZero();
+
+    checked.watcher.suspend();
+    int dropped = servers.put(checked.key);
+    loop.advance(Duration.ofMillis(300));
+    checked.watcher.requestProgress();
+    loop.advance(Duration.ofSeconds(2));
+    servers.put("other");
+    checked.watcher.resume();
+    loop.advance(Duration.ofSeconds(2));
+    assertThat(servers.lastWatchStart).isEqualTo(dropped);
+    assertThat(checked.progressed).isGreaterThanOrEqualTo(dropped);
+    assertThat(checked.violations).isEmpty();
   }
 
   @ParameterizedTest

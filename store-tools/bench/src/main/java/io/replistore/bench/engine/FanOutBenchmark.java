@@ -1,8 +1,11 @@
 package io.replistore.bench.engine;
 
 import io.replistore.api.Bytes;
+import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.watch.WatchSignal;
+import io.replistore.api.watch.WatchSource;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -13,13 +16,17 @@ import org.openjdk.jmh.annotations.Measurement;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.annotations.OperationsPerInvocation;
 import org.openjdk.jmh.annotations.OutputTimeUnit;
+import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** Events delivered to 1,000 watchers of one prefix. Target: at least 2 million a second. */
+/**
+ * Events delivered to 1,000 watchers of one prefix. Target for listeners: at least 2 million a
+ * second.
+ */
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)
 @Warmup(iterations = 3, time = 3)
@@ -29,6 +36,10 @@ import org.openjdk.jmh.annotations.Warmup;
 public class FanOutBenchmark {
   private static final int WATCHERS = 1_000;
   private static final int PUTS = 100;
+
+  /** Whether each watcher is a source with a virtual thread, instead of a listener. */
+  @Param({"false", "true"})
+  private boolean pulled;
 
   private final LongAdder delivered = new LongAdder();
   private final Bytes[] keys = Dataset.keys(PUTS);
@@ -43,7 +54,18 @@ public class FanOutBenchmark {
     directory = new ScratchDirectory();
     store = Stores.open(directory);
     for (int i = 0; i < WATCHERS; i++) {
-      store.watch().prefix("/", this::count);
+      if (pulled) {
+        WatchSource<WatchSignal> source = store.watch().pull(KeyRange.prefix("/"));
+        Thread.startVirtualThread(() -> drain(source));
+      } else {
+        store.watch().prefix("/", this::count);
+      }
+    }
+  }
+
+  private void drain(WatchSource<WatchSignal> source) {
+    while (source.next(Duration.ofHours(1)).orElse(null) instanceof WatchSignal.Events events) {
+      count(events);
     }
   }
 

@@ -9,9 +9,11 @@ import io.replistore.api.watch.SnapshotAndWatch;
 import io.replistore.api.watch.WatchListener;
 import io.replistore.api.watch.WatchOptions;
 import io.replistore.api.watch.WatchSignal;
+import io.replistore.api.watch.WatchSource;
 import io.replistore.api.watch.Watcher;
 import io.replistore.api.watch.Watches;
 import io.replistore.core.internal.recipes.runtime.ForwardingListener;
+import io.replistore.core.internal.recipes.runtime.MappedSource;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
@@ -23,6 +25,11 @@ record NamespacedWatches(Watches watches, KeyPrefix prefix, NamespacedResponses 
   public Watcher watch(
       KeyRange range, UnaryOperator<WatchOptions> options, WatchListener listener) {
     return own(watches.watch(prefix.whole(range), options, own(listener)), range);
+  }
+
+  @Override
+  public WatchSource<WatchSignal> pull(KeyRange range, UnaryOperator<WatchOptions> options) {
+    return new MappedSource<>(watches.pull(prefix.whole(range), options), this::own);
   }
 
   @Override

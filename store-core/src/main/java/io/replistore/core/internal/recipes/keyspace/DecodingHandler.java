@@ -25,16 +25,16 @@ final class DecodingHandler<K, V> implements WatchHandler {
 
   @Override
   public void onEvents(WatchSignal.Events signal) {
-    watcher.onChanges(new KeyChanges<>(changes(signal.events()), signal.revision()));
+    watcher.onChanges(new KeyChanges<>(changes(coding, signal), signal.revision()));
   }
 
-  private List<KeyChange<K, V>> changes(List<Event> events) {
-    return events instanceof StoredList<Event> stored
-        ? stored.mapped(this::change)
-        : events.stream().map(this::change).toList();
+  static <K, V> List<KeyChange<K, V>> changes(EntryCodec<K, V> coding, WatchSignal signal) {
+    return signal.events() instanceof StoredList<Event> stored
+        ? stored.mapped(event -> change(coding, event))
+        : signal.events().stream().map(event -> change(coding, event)).toList();
   }
 
-  private KeyChange<K, V> change(Event event) {
+  private static <K, V> KeyChange<K, V> change(EntryCodec<K, V> coding, Event event) {
     return event.type() == Event.Type.PUT
         ? put(coding, event.keyValue())
         : deleted(coding, event.keyValue(), event.revision());

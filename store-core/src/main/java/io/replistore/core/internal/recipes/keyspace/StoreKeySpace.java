@@ -10,6 +10,7 @@ import io.replistore.api.keyspace.Entries;
 import io.replistore.api.keyspace.Entry;
 import io.replistore.api.keyspace.KeyQuery;
 import io.replistore.api.keyspace.KeySpace;
+import io.replistore.api.keyspace.KeySpaceSignal;
 import io.replistore.api.keyspace.KeySpaceView;
 import io.replistore.api.keyspace.KeySpaceWatcher;
 import io.replistore.api.kv.Compare;
@@ -24,8 +25,10 @@ import io.replistore.api.stm.Stm;
 import io.replistore.api.stm.StmContext;
 import io.replistore.api.view.ViewOptions;
 import io.replistore.api.watch.WatchOptions;
+import io.replistore.api.watch.WatchSource;
 import io.replistore.api.watch.Watcher;
 import io.replistore.core.internal.recipes.runtime.ForwardingListener;
+import io.replistore.core.internal.recipes.runtime.MappedSource;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
@@ -173,6 +176,13 @@ public final class StoreKeySpace<K, V> implements KeySpace<K, V> {
             range(),
             options,
             new ForwardingListener(watcher, new DecodingHandler<>(coding, watcher)));
+  }
+
+  @Override
+  public WatchSource<KeySpaceSignal<K, V>> pull(UnaryOperator<WatchOptions> options) {
+    return new MappedSource<>(
+        store.watch().pull(range(), options),
+        signal -> new KeySpaceSignal<>(signal, DecodingHandler.changes(coding, signal)));
   }
 
   @Override

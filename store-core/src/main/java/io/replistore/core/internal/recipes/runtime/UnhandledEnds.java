@@ -39,10 +39,10 @@ public final class UnhandledEnds {
     warnings = new LogThrottle(ticker::nanos, Duration.ofMinutes(1));
   }
 
-  /** Whether {@code listener} has its own {@code onClosed}, in place of that of {@code type}. */
-  public static boolean overridesOnClosed(Object listener, Class<?> type) {
+  /** Whether {@code listener} has its own {@code method}, in place of that of {@code type}. */
+  public static boolean overrides(Object listener, Class<?> type, String method) {
     return Stream.of(listener.getClass().getMethods())
-        .noneMatch(m -> m.getName().equals("onClosed") && m.getDeclaringClass() == type);
+        .noneMatch(m -> m.getName().equals(method) && m.getDeclaringClass() == type);
   }
 
   /**

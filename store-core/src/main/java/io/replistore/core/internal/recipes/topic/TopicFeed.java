@@ -335,7 +335,7 @@ final class TopicFeed<T> implements TopicSubscription, ListWatch.Handler {
   }
 
   private void fail(Throwable cause, Runnable lastCall) {
-    boolean handles = UnhandledEnds.overridesOnClosed(listener, TopicListener.class);
+    boolean handles = UnhandledEnds.overrides(listener, TopicListener.class, "onClosed");
     delivery.end(StoreException.describe(cause), handles, lastCall);
   }
 

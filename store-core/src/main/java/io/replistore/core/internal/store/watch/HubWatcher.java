@@ -9,6 +9,7 @@ import io.replistore.api.watch.WatchSignal;
 import io.replistore.api.watch.WatchSignal.Closed;
 import io.replistore.api.watch.WatchSignal.Events;
 import io.replistore.api.watch.Watcher;
+import io.replistore.core.internal.common.threads.StartsSuspended;
 import io.replistore.core.internal.store.watch.DispatchQueues.DispatchQueue;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,12 @@ final class HubWatcher implements Watcher {
     /** The history is being reopened or replaced, and the watcher receives nothing meanwhile. */
     HELD
   }
+
+  /**
+   * The backlog of a source. It is short, because each commit visits a stalled watcher until its
+   * backlog is full.
+   */
+  private static final int PULLED_EVENTS_MAX = 64;
 
   private final WatchHub hub;
   private final KeyRange range;
@@ -85,7 +92,9 @@ final class HubWatcher implements Watcher {
     this.range = range;
     this.filter = EventFilter.of(options);
     this.task = new WatcherTask(hub, this, lane.space(), options, listener);
-    this.backlog = new Backlog(hub.backlogEventsMax());
+    this.suspended = listener instanceof StartsSuspended;
+    int eventsMax = hub.backlogEventsMax();
+    this.backlog = new Backlog(suspended ? Math.min(eventsMax, PULLED_EVENTS_MAX) : eventsMax);
     this.next = next;
   }
 

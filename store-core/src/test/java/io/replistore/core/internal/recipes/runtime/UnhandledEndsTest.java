@@ -153,6 +153,19 @@ class UnhandledEndsTest {
   }
 
   @Test
+  void typedLambda_receivesChanges_andItsCompactionIsAProblem() {
+    List<KeyChanges<String, String>> received = new ArrayList<>();
+    texts().watch(received::add);
+    texts().put("a", "");
+    assertThat(received).hasSize(1);
+
+    texts().watch(o -> o.from(Revision.of(2)), new Handler());
+    assertThat(hasAlarm()).isFalse();
+    texts().watch(o -> o.from(Revision.of(2)), changes -> received.add(changes));
+    assertThat(reason()).contains("compacted up to 3");
+  }
+
+  @Test
   void handlersWithAMethodForTheirEnd_areNoProblem() {
     watchTooLate(namespace, "key", new Handler());
     namespace.watch().key("key", new Handler());

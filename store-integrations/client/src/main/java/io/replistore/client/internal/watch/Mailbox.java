@@ -6,8 +6,11 @@ import io.replistore.api.watch.WatchListener;
 import io.replistore.api.watch.WatchSignal;
 import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.threads.CoalescingTask;
+import io.replistore.core.internal.common.threads.StartsSuspended;
 import io.replistore.core.internal.common.util.FailedAssertions;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +21,9 @@ final class Mailbox {
 
   /** How many signals are delivered before other watchers get the thread. */
   private static final int SIGNALS_PER_TURN = 64;
+
+  /** After so many calls of {@link #tick}, a suspension is a stall. */
+  private static final int STALLED_TICKS = 2;
 
   private final WatchListener listener;
   private final Limits limits;
@@ -33,6 +39,9 @@ final class Mailbox {
 
   @GuardedBy("this")
   private boolean isSuspended;
+
+  @GuardedBy("this")
+  private int suspendedTicks;
 
   @GuardedBy("this")
   private boolean wasFull;
@@ -69,6 +78,8 @@ final class Mailbox {
     this.onDrained = onDrained;
     this.onEnded = onEnded;
     this.turn = new CoalescingTask(threads, this::deliver);
+    this.isSuspended = listener instanceof StartsSuspended;
+    this.suspendedTicks = isSuspended ? STALLED_TICKS : 0;
   }
 
   void add(WatchSignal signal, long bytes) {
@@ -88,13 +99,37 @@ final class Mailbox {
     turn.signal();
   }
 
-  /** Whether the watch is to be paused until {@code onDrained} is called. */
+  /**
+   * Whether the watch is to be paused until {@code onDrained} is called. A short suspension does
+   * not count, because a source suspends after each signal, and a pause costs a new server watch.
+   */
   synchronized boolean isFull() {
     wasFull |=
-        isSuspended
+        suspendedTicks == STALLED_TICKS
             || events >= limits.eventsMax()
             || (events > 0 && limits.bytes().get() > limits.bytesMax());
     return wasFull;
+  }
+
+  /** Called at a fixed interval. Returns whether the watcher has just stalled. */
+  synchronized boolean tick() {
+    return isSuspended && suspendedTicks < STALLED_TICKS && ++suspendedTicks == STALLED_TICKS;
+  }
+
+  /**
+   * Removes the signals that a suspended watcher may not keep, and returns them, newest first. It
+   * keeps none once it has stalled, and leaves half of the budget to the listeners that run.
+   */
+  synchronized List<WatchSignal> shed() {
+    List<WatchSignal> dropped = new ArrayList<>();
+    while (isSuspended
+        && last == null
+        && events > 0
+        && (suspendedTicks == STALLED_TICKS || limits.bytes().get() > limits.bytesMax() / 2)) {
+      dropped.add(release(queue.removeLast()));
+      wasFull = true;
+    }
+    return dropped;
   }
 
   synchronized void suspend() {
@@ -104,6 +139,7 @@ final class Mailbox {
   void resume() {
     synchronized (this) {
       isSuspended = false;
+      suspendedTicks = 0;
     }
     turn.signal();
   }
@@ -121,7 +157,7 @@ final class Mailbox {
     synchronized (this) {
       // A last signal that waits behind dropped events would misstate the position.
       last = last == null || !queue.isEmpty() ? signal : last;
-      queue.forEach(dropped -> limits.bytes().addAndGet(-dropped.bytes()));
+      queue.forEach(this::release);
       queue.clear();
     }
     turn.signal();
@@ -178,13 +214,13 @@ final class Mailbox {
     if (queue.isEmpty()) {
       return last;
     }
-    if (isSuspended) {
-      return null;
-    }
-    Queued next = queue.remove();
-    events -= next.signal().events().size();
-    limits.bytes().addAndGet(-next.bytes());
-    return next.signal();
+    return isSuspended ? null : release(queue.remove());
+  }
+
+  private synchronized WatchSignal release(Queued removed) {
+    events -= removed.signal().events().size();
+    limits.bytes().addAndGet(-removed.bytes());
+    return removed.signal();
   }
 
   private synchronized boolean takeDrained() {

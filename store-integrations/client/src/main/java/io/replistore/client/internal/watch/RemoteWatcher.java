@@ -81,6 +81,11 @@ final class RemoteWatcher implements Watcher {
     next = next == 0 ? revision + 1 : next;
   }
 
+  /** The mailbox has dropped {@code events}, and all later ones. */
+  void rewindTo(WatchSignal.Events events) {
+    next = events.events().getFirst().revision().value();
+  }
+
   /** Its watch on the server is gone. */
   void dropPartial() {
     partial.clear();
@@ -156,7 +161,6 @@ final class RemoteWatcher implements Watcher {
   @Override
   public void suspend() {
     mailbox.suspend();
-    owner.update(this);
   }
 
   @Override

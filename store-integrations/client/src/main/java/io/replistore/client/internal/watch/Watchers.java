@@ -156,7 +156,7 @@ public final class Watchers implements WatchStream.Observer {
           loop.schedule(
               delay,
               () -> {
-                if (watcher.signals() == signals) {
+                if (watcher.signals() == signals && !watcher.mailbox().isFull()) {
                   progress.add(watcher, true);
                 }
                 reportIfIdle(watcher, interval);
@@ -171,6 +171,7 @@ public final class Watchers implements WatchStream.Observer {
       progress.remove(watcher);
       watcher.setIdleTimer(() -> {});
     }
+    shed(watcher);
     if (stream == null) {
       return;
     }
@@ -179,6 +180,22 @@ public final class Watchers implements WatchStream.Observer {
     } else if (!stream.contains(watcher)) {
       watcher.startAfter(position.revision());
       stream.add(watcher);
+    }
+  }
+
+  /** Has the signals that the mailbox cannot keep sent again, by a new watch on the server. */
+  private void shed(RemoteWatcher watcher) {
+    List<WatchSignal> dropped = watcher.mailbox().shed();
+    for (WatchSignal signal : dropped) {
+      if (signal instanceof WatchSignal.Events events) {
+        watcher.rewindTo(events);
+      }
+    }
+    if (stream != null && !dropped.isEmpty()) {
+      stream.remove(watcher);
+    }
+    if (dropped.stream().anyMatch(WatchSignal.Progress.class::isInstance)) {
+      progress.add(watcher, true);
     }
   }
 
@@ -289,6 +306,9 @@ public final class Watchers implements WatchStream.Observer {
 
   private void advanceAll() {
     for (RemoteWatcher watcher : all) {
+      if (watcher.mailbox().tick()) {
+        place(watcher);
+      }
       if (stream != null && stream.contains(watcher) && watcher.next() <= position.revision()) {
         progress.add(watcher, false);
       }
