@@ -8,6 +8,7 @@ import io.replistore.api.coordination.Coordination;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.StoreClosedException;
+import io.replistore.api.internal.TextPrefix;
 import io.replistore.api.kv.KeyValueStore;
 import io.replistore.api.kv.Txn;
 import io.replistore.api.lease.Leases;
@@ -167,9 +168,14 @@ public interface ReplicatedStore extends AutoCloseable {
    */
   ReplicatedStore namespace(Bytes prefix);
 
-  /** Works like {@link #namespace(Bytes)}, for the UTF-8 encoding of {@code prefix}. */
+  /**
+   * Works like {@link #namespace(Bytes)}, for the UTF-8 encoding of {@code prefix}.
+   *
+   * @throws InvalidArgumentException if {@code prefix} ends in a letter or a digit, because
+   *     "/tenants/1" would include the keys of tenant 10. The other overload accepts such a prefix
+   */
   default ReplicatedStore namespace(String prefix) {
-    return namespace(Bytes.utf8(prefix));
+    return namespace(TextPrefix.checked(prefix));
   }
 
   /**

@@ -90,11 +90,11 @@ class NullArgumentsTest {
 
   private static NullPointerTester tester() {
     return new NullPointerTester()
-        .setDefault(String.class, "a")
+        .setDefault(String.class, "a/")
         .setDefault(Object.class, "a")
         .setDefault(int.class, 1)
         .setDefault(long.class, 1L)
-        .setDefault(Bytes.class, Bytes.utf8("a"))
+        .setDefault(Bytes.class, Bytes.utf8("a/"))
         .setDefault(KeyRange.class, KeyRange.prefix("a"))
         .setDefault(Revision.class, Revision.of(1))
         .setDefault(LeaseId.class, LeaseId.of(1))
@@ -128,7 +128,7 @@ class NullArgumentsTest {
     checkRecipe(
         Admin.class,
         recipes -> {
-          recipes.config("a", values -> "");
+          recipes.config("a/", values -> "");
           return recipes.admin();
         });
     checkRecipe(Session.class, Coordination::openSession);
@@ -150,7 +150,7 @@ class NullArgumentsTest {
     checkRecipe(ServiceRegistry.class, recipes -> recipes.registry("a"));
     checkRecipe(ServiceView.class, recipes -> recipes.registry("a").follow("s"));
     checkRecipe(Topic.class, recipes -> recipes.topic("a", Codec.utf8()));
-    checkRecipe(ConfigView.class, recipes -> recipes.config("a", values -> ""));
+    checkRecipe(ConfigView.class, recipes -> recipes.config("a/", values -> ""));
     checkRecipe(KeySpace.class, NullArgumentsTest::keySpace);
     checkRecipe(KeySpaceView.class, recipes -> keySpace(recipes).view());
 
@@ -162,6 +162,6 @@ class NullArgumentsTest {
   }
 
   private static KeySpace<String, String> keySpace(Coordination recipes) {
-    return recipes.keySpace("a", Codec.utf8(), Codec.utf8());
+    return recipes.keySpace("a/", Codec.utf8(), Codec.utf8());
   }
 }

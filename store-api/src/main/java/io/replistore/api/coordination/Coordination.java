@@ -16,6 +16,7 @@ import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.api.internal.TextPrefix;
 import io.replistore.api.keyspace.KeySpace;
 import io.replistore.api.registry.RegistrationOptions;
 import io.replistore.api.registry.ServiceRegistry;
@@ -94,9 +95,13 @@ public interface Coordination extends SessionRecipes {
    */
   <K, V> KeySpace<K, V> keySpace(Bytes prefix, Codec<K> keys, Codec<V> values);
 
-  /** As {@link #keySpace(Bytes, Codec, Codec)}, for the UTF-8 encoding of {@code prefix}. */
+  /**
+   * As {@link #keySpace(Bytes, Codec, Codec)}, for the UTF-8 encoding of {@code prefix}.
+   *
+   * @throws InvalidArgumentException if {@code prefix} ends in a letter or a digit
+   */
   default <K, V> KeySpace<K, V> keySpace(String prefix, Codec<K> keys, Codec<V> values) {
-    return keySpace(Bytes.utf8(prefix), keys, values);
+    return keySpace(TextPrefix.checked(prefix), keys, values);
   }
 
   /**
@@ -110,9 +115,13 @@ public interface Coordination extends SessionRecipes {
    */
   <T> ConfigView<T> config(Bytes prefix, ConfigReader<T> reader);
 
-  /** As {@link #config(Bytes, ConfigReader)}, for the UTF-8 encoding of {@code prefix}. */
+  /**
+   * As {@link #config(Bytes, ConfigReader)}, for the UTF-8 encoding of {@code prefix}.
+   *
+   * @throws InvalidArgumentException if {@code prefix} ends in a letter or a digit
+   */
   default <T> ConfigView<T> config(String prefix, ConfigReader<T> reader) {
-    return config(Bytes.utf8(prefix), reader);
+    return config(TextPrefix.checked(prefix), reader);
   }
 
   /** As {@link #config(Bytes, ConfigReader)}, with options. */
@@ -122,7 +131,7 @@ public interface Coordination extends SessionRecipes {
   /** As {@link #config(String, ConfigReader)}, with options. */
   default <T> ConfigView<T> config(
       String prefix, ConfigReader<T> reader, UnaryOperator<ConfigOptions> options) {
-    return config(Bytes.utf8(prefix), reader, options);
+    return config(TextPrefix.checked(prefix), reader, options);
   }
 
   /**

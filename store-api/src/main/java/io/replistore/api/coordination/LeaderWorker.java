@@ -5,8 +5,7 @@ package io.replistore.api.coordination;
  *
  * <pre>{@code
  * LeaderWorker worker = election.worker(leadership -> {
- *   while (true) {
- *     store.txn().when(leadership.guard()).then(Op.put("/plan", plan())).commit();
+ *   while (store.txn().when(leadership.guard()).then(Op.put("/plan", plan())).commit().succeeded()) {
  *     Thread.sleep(1_000);
  *   }
  * });
@@ -27,6 +26,13 @@ package io.replistore.api.coordination;
  * because the store opens a new one.
  */
 public interface LeaderWorker extends AutoCloseable {
+  /**
+   * Whether this worker leads, as far as this instance knows. Does not block. The result may be
+   * outdated at once, so use it for status pages and metrics, and protect writes with the {@link
+   * Leadership#guard guard}.
+   */
+  boolean isLeader();
+
   /**
    * Interrupts the handler, and passes the leadership on when the handler has returned. Waits for
    * that at most for the {@linkplain ElectionOptions#handOverTimeout hand-over timeout}, and then

@@ -17,7 +17,13 @@ import java.util.function.UnaryOperator;
 public interface AsyncKeyValueStore {
   /** Puts text with the default options; see {@link KeyValueStore#put(String, String)}. */
   default CompletableFuture<PutResult> put(String key, String value) {
-    return put(Bytes.utf8(key), Bytes.utf8(value), o -> o);
+    return put(key, value, o -> o);
+  }
+
+  /** Puts text; see {@link #put(Bytes, Bytes, UnaryOperator)}. */
+  default CompletableFuture<PutResult> put(
+      String key, String value, UnaryOperator<PutOptions> options) {
+    return put(Bytes.utf8(key), Bytes.utf8(value), options);
   }
 
   /**

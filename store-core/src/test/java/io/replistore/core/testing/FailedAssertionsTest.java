@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.codec.Codec;
@@ -63,10 +64,10 @@ class FailedAssertionsTest {
   @ParameterizedTest
   @MethodSource("listeners")
   void close_afterAnAssertionInAListener_throwsItOnce(Consumer<ReplicatedStore> register) {
-    register.accept(test.instance("b").store().namespace("/n"));
+    register.accept(test.instance("b").store().namespace(Bytes.utf8("/n")));
 
     store.kv().put("/n/k", "");
-    store.namespace("/n").coordination().topic("t", Codec.utf8()).publish("");
+    store.namespace(Bytes.utf8("/n")).coordination().topic("t", Codec.utf8()).publish("");
     test.instance("b").crash();
 
     assertThatThrownBy(test::close).isSameAs(FAILED);

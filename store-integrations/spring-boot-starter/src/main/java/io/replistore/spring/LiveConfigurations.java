@@ -71,7 +71,8 @@ public final class LiveConfigurations implements ApplicationContextAware {
    * An object whose methods always return the current configuration. To read several values that
    * belong together, use {@link #view}.
    *
-   * @param prefix of the keys in the store; the rest of a key is the name of a property
+   * @param prefix of the keys in the store; the rest of a key is the name of a property. A slash is
+   *     appended if the prefix ends in a letter or a digit
    * @param type an interface
    * @param values the class to bind, usually a record that implements the interface
    * @throws IllegalStateException as {@link #view} does
@@ -93,7 +94,7 @@ public final class LiveConfigurations implements ApplicationContextAware {
   }
 
   /**
-   * The configuration below {@code prefix}, with listeners and validated changes. As a bean it is
+   * The configuration of {@link #bean}, with listeners and validated changes. As a bean it is
    * closed by Spring. If this member has no valid configuration, the call waits up to {@code
    * replistore.request-timeout} for the cluster; a member that knows of a cluster waits until it
    * has data.

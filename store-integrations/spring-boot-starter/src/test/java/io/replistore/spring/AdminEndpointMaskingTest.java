@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.coordination.Coordination;
 import io.replistore.api.internal.SensitiveFields;
@@ -140,7 +141,8 @@ class AdminEndpointMaskingTest {
         .withPropertyValues(SHOW + "always")
         .withBean(SanitizingFunction.class, () -> function)
         .run(context -> {
-          ReplicatedStore inner = context.getBean(ReplicatedStore.class).namespace("/secret");
+          ReplicatedStore inner =
+              context.getBean(ReplicatedStore.class).namespace(Bytes.utf8("/secret"));
           inner.kv().put("/db/url", "hunter2");
           var _ = inner.coordination().config("/db/", values -> values.text("url", ""));
           assertThat(

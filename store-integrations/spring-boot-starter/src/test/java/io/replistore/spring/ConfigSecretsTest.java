@@ -128,7 +128,10 @@ class ConfigSecretsTest {
       READERS.forEach((prefix, reader) -> store.coordination().config(prefix, reader));
       context.getBean(LiveConfigurations.class).view("/c/bean/", Settings.class);
       store.kv().put("/c/tenant/flags/shop.rate", MARK);
-      store.namespace("/c/tenant").coordination().config("/flags/", READERS.get("/c/own/"));
+      store
+          .namespace(Bytes.utf8("/c/tenant"))
+          .coordination()
+          .config("/flags/", READERS.get("/c/own/"));
       List<String> prefixes = new ArrayList<>(List.of("/c/bean/", "/c/source/"));
       prefixes.addAll(READERS.keySet());
       for (String prefix : prefixes) {

@@ -134,15 +134,19 @@ class WorkerBeansTest {
     queue.add("early");
     Set<String> calls = start();
     await().until(() -> calls.equals(Set.of("early", "leader", "job")));
+    LeaderWorker leader = context.getBean(LeaderWorker.class);
+    assertThat(leader.isLeader()).isTrue();
 
     context.stop();
 
+    assertThat(leader.isLeader()).isFalse();
     await().until(() -> !hasWorkers(store));
     calls.clear();
     queue.add("late");
     await().during(QUIET).until(calls::isEmpty);
     context.start();
     await().until(() -> calls.equals(Set.of("late", "leader", "job")));
+    assertThat(leader.isLeader()).isTrue();
   }
 
   @NeedsProcesses

@@ -55,7 +55,7 @@ import org.junit.jupiter.api.Test;
 class NullArgumentTest {
   private static final Map<Class<?>, Object> SAMPLES =
       Map.ofEntries(
-          Map.entry(String.class, "a"),
+          Map.entry(String.class, "a/"),
           Map.entry(Bytes.class, Bytes.utf8("a")),
           Map.entry(KeyRange.class, KeyRange.all()),
           Map.entry(Revision.class, Revision.of(1)),
@@ -105,7 +105,7 @@ class NullArgumentTest {
       subjects.put(options.getClass(), options);
     }
     subjects.put(Stm.class, store.coordination().stm());
-    subjects.put(KeySpace.class, store.coordination().keySpace("a", Codec.utf8(), Codec.utf8()));
+    subjects.put(KeySpace.class, store.coordination().keySpace("a/", Codec.utf8(), Codec.utf8()));
     subjects.put(ServiceRegistry.class, store.coordination().registry("a"));
     subjects.put(ServiceInstance.class, ServiceInstance.of("a", "b"));
     subjects.put(Topic.class, store.coordination().topic("a", Codec.utf8()));

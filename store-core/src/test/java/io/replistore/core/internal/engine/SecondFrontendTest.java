@@ -2,6 +2,7 @@ package io.replistore.core.internal.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.StoreLimits;
@@ -106,8 +107,8 @@ class SecondFrontendTest {
 
   @Test
   void close_endsOnlyItsOwnViewsInANamespace() {
-    LiveView kept = first.namespace("/n").watch().view(KeyRange.all());
-    LiveView closed = second.namespace("/n").watch().view(KeyRange.all());
+    LiveView kept = first.namespace(Bytes.utf8("/n")).watch().view(KeyRange.all());
+    LiveView closed = second.namespace(Bytes.utf8("/n")).watch().view(KeyRange.all());
     first.kv().put("/n/a", "1");
     assertThat(closed.snapshot().size()).isEqualTo(1);
 

@@ -3,6 +3,7 @@ package io.replistore.core.internal.recipes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
+import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.codec.Codec;
 import io.replistore.api.config.ConfigView;
@@ -55,7 +56,8 @@ class CostOfOneItemTest {
     assertIndependentOfSize(
         50,
         (store, size) -> {
-          ServiceRegistry registry = store.namespace("/team").coordination().registry("main");
+          ServiceRegistry registry =
+              store.namespace(Bytes.utf8("/team")).coordination().registry("main");
           Iterator<Registration> registered =
               IntStream.range(0, size)
                   .mapToObj(i -> registry.register(ServiceInstance.of("s", "a:" + i)))

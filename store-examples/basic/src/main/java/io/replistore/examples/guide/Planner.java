@@ -10,8 +10,8 @@ class Planner {
   static LeaderWorker start(ReplicatedStore store, String instance) {
     LeaderHandler plan =
         leadership -> {
-          while (true) {
-            store.txn().when(leadership.guard()).then(Op.put("/plan", "by " + instance)).commit();
+          Op write = Op.put("/plan", "by " + instance);
+          while (store.txn().when(leadership.guard()).then(write).commit().succeeded()) {
             Thread.sleep(1_000); // interrupted when the leadership ends
           }
         };

@@ -13,7 +13,10 @@ record Purchasing(ReplicatedStore store, Stock stock, String instance) implement
     while (true) {
       String list = String.join(",", stock.soldOut());
       if (!list.equals(store.kv().get("/reorder").utf8())) {
-        store.txn().when(leadership.guard()).then(Op.put("/reorder", list)).commit();
+        Op publish = Op.put("/reorder", list);
+        if (!store.txn().when(leadership.guard()).then(publish).commit().succeeded()) {
+          return; // the leadership is lost
+        }
       }
       Thread.sleep(1_000); // interrupted when the leadership ends
     }

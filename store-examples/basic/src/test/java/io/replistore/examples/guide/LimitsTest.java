@@ -9,7 +9,9 @@ import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.config.ConfigView;
+import io.replistore.api.coordination.HeldLock;
 import io.replistore.api.error.ConfigRejectedException;
+import io.replistore.api.error.GuardFailedException;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.NoLeaderException;
 import io.replistore.api.error.UnavailableException;
@@ -31,6 +33,17 @@ class LimitsTest {
     limits.await(changed).join();
 
     assertEquals(200, limits.value().rate());
+  }
+
+  @Test
+  void formerHolderCannotChangeTheRate() {
+    HeldLock held = store.coordination().lock("tuning").tryLock().orElseThrow();
+    limits.change(edit -> edit.when(held.guard()).put("rate", "200"));
+    held.close();
+
+    assertThrows(
+        GuardFailedException.class,
+        () -> limits.change(e -> e.when(held.guard()).put("rate", "9")));
   }
 
   @Test

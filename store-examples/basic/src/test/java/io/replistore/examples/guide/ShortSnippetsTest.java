@@ -59,8 +59,8 @@ class ShortSnippetsTest {
   void leaderWrites() {
     LeaderHandler plan =
         leadership -> {
-          while (true) {
-            store.txn().when(leadership.guard()).then(Op.put("/plan", "latest")).commit();
+          Op write = Op.put("/plan", "latest");
+          while (store.txn().when(leadership.guard()).then(write).commit().succeeded()) {
             Thread.sleep(1_000); // interrupted when the leadership ends
           }
         };

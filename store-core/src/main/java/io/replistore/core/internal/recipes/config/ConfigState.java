@@ -39,6 +39,11 @@ record ConfigState<T>(
         number, stored, Optional.empty(), Optional.empty(), Optional.empty(), tracked);
   }
 
+  /** This state without its content, so that a search for a valid version starts over. */
+  ConfigState<T> forgotten() {
+    return new ConfigState<>(number, StoredValues.NONE, valid, rejected, masked, tracked);
+  }
+
   Revision revision() {
     return stored.revision();
   }

@@ -56,6 +56,8 @@ final class HistoryRecorder implements RecipeLoop.Recipe {
   private final RecipeLoop loop;
   private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
 
+  private volatile CompletableFuture<Void> imported = CompletableFuture.completedFuture(null);
+
   // The loop owns the fields below.
   private final Deque<Pending> pending = new ArrayDeque<>();
   private final NavigableMap<Revision, Authorship> authors = new TreeMap<>();
@@ -93,6 +95,11 @@ final class HistoryRecorder implements RecipeLoop.Recipe {
 
   SessionSource sessions() {
     return sessions;
+  }
+
+  /** A change that is recorded before a {@link HistoryImport} would prevent that. */
+  void recordAfter(CompletableFuture<Void> imported) {
+    this.imported = imported;
   }
 
   /** Notes a state of the configuration, unless a later one is known. */
@@ -278,7 +285,7 @@ final class HistoryRecorder implements RecipeLoop.Recipe {
   private void write(Pending next) {
     Map<Revision, Authorship> known = Map.copyOf(authors);
     loop.await(
-        Futures.of(() -> writer.write(next.change, known)),
+        imported.thenCompose(_ -> writer.write(next.change, known)),
         isDone -> {
           onWritten();
           // An author that became known meanwhile needs another attempt.

@@ -39,6 +39,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -315,12 +316,17 @@ public final class StoreConfig<T> implements ConfigView<T> {
    * Passes the known content to the reader again. For the Spring Boot starter, whose readers also
    * depend on the application's environment.
    */
-  @SuppressWarnings("ReferenceEquality")
   public void reread() {
+    reread(UnaryOperator.identity());
+  }
+
+  /** The search for a valid version ends at the state that {@code floor} returns. */
+  @SuppressWarnings("ReferenceEquality")
+  private void reread(UnaryOperator<ConfigState<T>> floor) {
     while (isLive || source != LocalData.MISSING) {
       boolean wasLive = isLive;
       ConfigState<T> before = known;
-      ConfigState<T> next = evaluate(before.stored(), before, wasLive).reusing(before);
+      ConfigState<T> next = evaluate(before.stored(), floor.apply(before), wasLive).reusing(before);
       synchronized (lock) {
         if (known != before) {
           continue;
@@ -334,6 +340,33 @@ public final class StoreConfig<T> implements ConfigView<T> {
       listeners.report(next);
       return;
     }
+  }
+
+  /**
+   * Continues the history of the shorter prefix {@code former}, once the view is ready. For the
+   * Spring Boot starter, which appends a slash to that prefix.
+   */
+  public CompletableFuture<Void> inheritHistory(Bytes former) {
+    if (recorder.isEmpty()) {
+      return CompletableFuture.completedFuture(null);
+    }
+    HistoryImport copy =
+        new HistoryImport(
+            scope.withReserve(),
+            recorder.get().sessions().context().limits(),
+            new HistoryKeys(former),
+            new HistoryKeys(prefix));
+    CompletableFuture<Void> copied =
+        view.ready()
+            .thenRunAsync(copy::run, task -> Tasks.executeOrRun(callbacks, task))
+            .thenRun(() -> {
+              if (known.valid().isEmpty()) {
+                reread(state -> state.valid().isEmpty() ? state.forgotten() : state);
+              }
+            })
+            .exceptionally(closedMeanwhile -> null);
+    recorder.get().recordAfter(copied);
+    return copied;
   }
 
   private void keepValidVersion(ConfigState<T> state) {

@@ -20,7 +20,6 @@ import io.replistore.api.view.ViewChange;
 import io.replistore.api.view.ViewListener;
 import io.replistore.api.view.ViewSnapshot;
 import io.replistore.api.view.ViewUpdate;
-import io.replistore.core.internal.recipes.runtime.ManagedWork;
 import io.replistore.core.internal.recipes.runtime.OpenWork;
 import io.replistore.core.internal.recipes.session.RecipeKeys;
 import io.replistore.core.internal.recipes.session.SessionSource;
@@ -63,7 +62,7 @@ public record QueueElection(String name, SessionSource sessions, RecipeKeys keys
         Objects.requireNonNull(options.apply(ElectionOptions.DEFAULT), "options");
     sessions.checkPermitted("worker");
     sessions.checkUsable();
-    return ManagedWork.start(() -> StoreLeaderWorker.start(this, handler, chosen)::close)::close;
+    return StoreLeaderWorker.start(this, handler, chosen);
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.replistore.core.internal.recipes.election;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.Bytes;
 import io.replistore.api.cluster.Cluster;
+import io.replistore.api.cluster.Subscription;
 import io.replistore.api.coordination.ElectionOptions;
 import io.replistore.api.coordination.LeaderHandler;
 import io.replistore.api.coordination.LeaderWorker;
@@ -18,19 +19,21 @@ import io.replistore.core.internal.common.threads.Tasks;
 import io.replistore.core.internal.common.util.FailedAssertions;
 import io.replistore.core.internal.recipes.runtime.BlockedRecipes;
 import io.replistore.core.internal.recipes.runtime.InterruptibleCall;
+import io.replistore.core.internal.recipes.runtime.ManagedWork;
 import io.replistore.core.internal.recipes.runtime.OpenWork;
 import io.replistore.core.internal.recipes.session.SessionSource;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a handler for each leadership of a {@link Candidate}, which has the rules for hand-overs and
  * failures.
  */
-final class StoreLeaderWorker implements LeaderWorker, Candidate.Worker, OpenWork.Work {
+final class StoreLeaderWorker implements Candidate.Worker, OpenWork.Work {
   private static final Log log = Slf4jLog.of(StoreLeaderWorker.class);
 
   /** How long an interrupted handler has to return, before health shows it. */
@@ -67,11 +70,36 @@ final class StoreLeaderWorker implements LeaderWorker, Candidate.Worker, OpenWor
 
   static LeaderWorker start(
       QueueElection election, LeaderHandler handler, ElectionOptions options) {
-    StoreLeaderWorker worker = new StoreLeaderWorker(election, handler, options);
-    worker.candidate.start();
-    election.sessions().registry().work().add(worker.name, worker, worker.candidate.settled());
-    var _ = worker.candidate.settled().thenRun(worker::end);
-    return worker;
+    AtomicReference<@Nullable Candidate> current = new AtomicReference<>();
+    Subscription work =
+        ManagedWork.start(() -> {
+          StoreLeaderWorker worker = new StoreLeaderWorker(election, handler, options);
+          current.set(worker.candidate);
+          worker.candidate.start();
+          election
+              .sessions()
+              .registry()
+              .work()
+              .add(worker.name, worker, worker.candidate.settled());
+          var _ = worker.candidate.settled().thenRun(worker::end);
+          return worker::close;
+        });
+    return new Handle(current, work);
+  }
+
+  /** Outlasts its candidates, because a container creates one whenever it starts the work. */
+  private record Handle(AtomicReference<@Nullable Candidate> current, Subscription work)
+      implements LeaderWorker {
+    @Override
+    public boolean isLeader() {
+      Candidate candidate = current.get();
+      return candidate != null && candidate.leadership().isPresent();
+    }
+
+    @Override
+    public void close() {
+      work.close();
+    }
   }
 
   @Override
@@ -118,8 +146,7 @@ final class StoreLeaderWorker implements LeaderWorker, Candidate.Worker, OpenWor
     end();
   }
 
-  @Override
-  public void close() {
+  private void close() {
     stop();
     candidate.awaitHandOver(returned(), this);
   }

@@ -115,6 +115,14 @@ class NamespaceTest {
   }
 
   @Test
+  void asyncPutOfText_appliesItsOptions() {
+    part.async().kv().put("a", "1", o -> o.ttl(Duration.ofMinutes(1))).join();
+
+    assertThat(part.kv().get("a").find().orElseThrow())
+        .matches(entry -> entry.valueUtf8().equals("1") && !entry.lease().isNone());
+  }
+
+  @Test
   void missingKey_isReportedWithoutThePrefix() {
     assertReportsKey(() -> part.kv().touch(A, o -> o));
     assertReportsKey(() -> part.kv().put("a", "1", o -> o.keepLease()));

@@ -188,7 +188,8 @@ class AdminTest extends AdminContract {
         large.kv().put("/a/" + i, "");
       }
       List<String> namespaces = List.of("/a", "/a/z/", "/teams/b/", "c:");
-      namespaces.forEach(name -> large.namespace(name).coordination().lock("l").lock(LONG));
+      namespaces.forEach(
+          name -> large.namespace(Bytes.utf8(name)).coordination().lock("l").lock(LONG));
       assertThat(large.coordination().admin().problems())
           .map(Problem::kind)
           .containsExactly(Problem.Kind.UNCHECKED);

@@ -210,7 +210,7 @@ class ConfigAdminTest {
 
   @Test
   void configurations_pagesOverViewsAndHistories_ofOneNamespace() {
-    open(store.namespace("/team").readOnly());
+    open(store.namespace(Bytes.utf8("/team")).readOnly());
     store.readOnly().coordination().config("/", Limits::read);
     try (ConfigView<Limits> view = store.coordination().config("/é/", Limits::read)) {
       view.change(edit -> edit.put("rate", "7"));
@@ -220,7 +220,13 @@ class ConfigAdminTest {
     assertThat(admin.configurations(o -> o.after(first.next().orElseThrow())))
         .isEqualTo(admin.configurations(o -> o.prefix("/é")))
         .matches(page -> page.items().size() == 1);
-    assertThat(store.namespace("/team").coordination().admin().configurations(o -> o).items())
+    assertThat(
+            store
+                .namespace(Bytes.utf8("/team"))
+                .coordination()
+                .admin()
+                .configurations(o -> o)
+                .items())
         .hasSize(1);
   }
 
@@ -240,11 +246,12 @@ class ConfigAdminTest {
 
   @Test
   void deletedNamespace_keepsNoHistory() {
-    try (ConfigView<Limits> view = open(store.namespace("/team"))) {
+    try (ConfigView<Limits> view = open(store.namespace(Bytes.utf8("/team")))) {
       view.change(edit -> edit.put("rate", "7"));
       store.kv().delete(KeyRange.prefix("/team"));
     }
-    assertThat(store.namespace("/team").coordination().admin().history(PREFIX)).hasSize(2);
+    assertThat(store.namespace(Bytes.utf8("/team")).coordination().admin().history(PREFIX))
+        .hasSize(2);
     advanceHours(27);
     assertThat(store.kv().range(KeyRange.all()).keyValues()).isEmpty();
   }

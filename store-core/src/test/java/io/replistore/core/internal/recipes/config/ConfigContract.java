@@ -3,6 +3,7 @@ package io.replistore.core.internal.recipes.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.admin.Admin;
@@ -373,7 +374,7 @@ public abstract class ConfigContract {
   void namespace_isIsolated() {
     put("/team/config/rate", "5");
     put("/config/rate", "6");
-    ConfigView<Limits> config = on(store.namespace("/team"));
+    ConfigView<Limits> config = on(store.namespace(Bytes.utf8("/team")));
     config.ready().join();
 
     assertThat(config.value().rate()).isEqualTo(5);

@@ -159,7 +159,7 @@ class LastValidTest {
 
   @Test
   void readOnlyView_usesTheCopyInItsNamespace_andSavesNone() {
-    ReplicatedStore team = store.namespace("/team");
+    ReplicatedStore team = store.namespace(Bytes.utf8("/team"));
     team.kv().put("/config/rate", "7");
     ConfigView<Limits> readOnly = open(team.readOnly());
     team.kv().put("/config/rate", "0");

@@ -53,6 +53,22 @@ class FailingLeaderTest {
   }
 
   @Test
+  void isLeader_isTrueOnlyForTheWorkerThatLeads() {
+    LeaderHandler idle = leadership -> new CountDownLatch(1).await();
+    Session session = store.coordination().openSession();
+    LeaderWorker first = session.election("e").worker(idle);
+    eventually(first::isLeader);
+    LeaderWorker second = election.worker(idle);
+    assertThat(second.isLeader()).isFalse();
+
+    store.leases().revoke(session.lease());
+    advanceUntil(() -> second.isLeader() && !first.isLeader());
+
+    second.close();
+    assertThat(second.isLeader()).isFalse();
+  }
+
+  @Test
   void listener_throwsWhenElected_passesTheLeadershipOn_andShowsInHealthUntilItWorks_S14_5() {
     AtomicInteger revocations = new AtomicInteger();
     election.join(

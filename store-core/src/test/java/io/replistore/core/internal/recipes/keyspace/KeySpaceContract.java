@@ -279,7 +279,7 @@ public abstract class KeySpaceContract {
 
   @Test
   void namespace_isIsolated() {
-    KeySpace<String, Long> team = on(store.namespace("/team"));
+    KeySpace<String, Long> team = on(store.namespace(Bytes.utf8("/team")));
     team.put("apple", 7L);
 
     assertThat(store.kv().get("/team/stock/apple").exists()).isTrue();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
@@ -316,7 +317,7 @@ public abstract class RegistryContract {
 
   @Test
   void namespace_isIsolated() {
-    ServiceRegistry team = store.namespace("/team").coordination().registry("main");
+    ServiceRegistry team = store.namespace(Bytes.utf8("/team")).coordination().registry("main");
     Registration registration = team.register(A);
 
     assertThat(registry.discover("orders")).isEmpty();

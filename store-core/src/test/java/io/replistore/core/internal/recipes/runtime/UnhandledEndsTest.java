@@ -2,6 +2,7 @@ package io.replistore.core.internal.recipes.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.cluster.Alarm;
@@ -149,7 +150,7 @@ class UnhandledEndsTest {
   }
 
   private KeySpace<String, String> texts() {
-    return namespace.coordination().keySpace("k", Codec.utf8(), Codec.utf8());
+    return namespace.coordination().keySpace(Bytes.utf8("k"), Codec.utf8(), Codec.utf8());
   }
 
   @Test

@@ -421,7 +421,8 @@ public abstract class TopicContract {
 
   @Test
   void namespace_isIsolated() {
-    Topic<String> team = store.namespace("/team").coordination().topic("orders", Codec.utf8());
+    Topic<String> team =
+        store.namespace(Bytes.utf8("/team")).coordination().topic("orders", Codec.utf8());
     team.subscribe(TopicStart.oldest(), recorder);
     topic.publish("outside");
     team.publish("inside");

@@ -77,7 +77,7 @@ class UsageAdminTest {
   @Test
   void namespace_showsOnlyItsOwnKeys() {
     List.of("/n", "/n/a/1", "/other").forEach(key -> store.kv().put(key, "v"));
-    assertThat(usage(store.namespace("/n").readOnly(), ""))
+    assertThat(usage(store.namespace(Bytes.utf8("/n")).readOnly(), ""))
         .isEqualTo(new Usage(part("", 1, 263, 0), List.of(part("/a/", 1, 263, 0)), true));
   }
 

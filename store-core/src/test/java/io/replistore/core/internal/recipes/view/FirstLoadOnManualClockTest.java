@@ -3,6 +3,7 @@ package io.replistore.core.internal.recipes.view;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.config.ConfigView;
@@ -45,7 +46,7 @@ class FirstLoadOnManualClockTest {
   void instanceWithoutData_throwsUntilItHasLoaded_S9_12() {
     store.kv().put("/t/a/1", "x");
     test.loseQuorum();
-    ReplicatedStore added = test.instance("b").store().namespace("/t");
+    ReplicatedStore added = test.instance("b").store().namespace(Bytes.utf8("/t"));
     LiveView view = added.watch().view(RANGE);
     ConfigView<String> config = added.coordination().config("/a/", v -> v.text("unset", "default"));
     List<String> reported = new ArrayList<>();

@@ -1,5 +1,6 @@
 package io.replistore.spring.internal.config;
 
+import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.cluster.Cluster;
@@ -14,6 +15,7 @@ import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.internal.Log;
 import io.replistore.api.internal.MemberStates;
+import io.replistore.api.internal.TextPrefix;
 import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.engine.SnapshotProgress;
 import io.replistore.core.internal.recipes.config.RequiredConfigReader;
@@ -22,6 +24,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -86,15 +89,17 @@ final class ConfigStartup {
   /**
    * Opens a view.
    *
+   * @param given the prefix as the user has written it
    * @param relax called while no valid configuration is known; true if the reader now accepts more
    * @param needsCurrent whether to wait until this member has caught up, even if its data is valid
    */
   <T> ConfigView<T> open(
       Coordination coordination,
-      String prefix,
+      String given,
       ConfigReader<T> reader,
       BooleanSupplier relax,
       boolean needsCurrent) {
+    String prefix = TextPrefix.completed(given);
     ConfigReader<T> explained =
         reader instanceof RequiredConfigReader
             ? (RequiredConfigReader<T>) values -> read(reader, values)
@@ -104,8 +109,15 @@ final class ConfigStartup {
         options.equals(ConfigOptions.DEFAULT)
             ? coordination.config(prefix, explained)
             : coordination.config(prefix, explained, o -> options);
+    CompletableFuture<Void> inherited =
+        !prefix.equals(given) && view instanceof StoreConfig<T> config
+            ? config.inheritHistory(Bytes.utf8(given))
+            : CompletableFuture.completedFuture(null);
     boolean isUsable = current(view).filter(now -> now.revision().isAfter(EMPTY_STORE)).isPresent();
     boolean isCurrent = (needsCurrent || !isUsable) && awaitReady(view, isUsable, needsCurrent);
+    if (isCurrent) {
+      inherited.join();
+    }
     while (current(view).isEmpty() && view.rejected().isPresent() && relax.getAsBoolean()) {
       reread(view);
     }

@@ -10,6 +10,7 @@ import io.replistore.api.config.ConfigView;
 import io.replistore.api.coordination.Coordination;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.TextPrefix;
 import io.replistore.core.internal.recipes.config.RequiredConfigReader;
 import io.replistore.spring.internal.config.ConfigStartup.CorrectableException;
 import io.replistore.spring.internal.properties.ReplistoreProperties;
@@ -109,7 +110,7 @@ public final class LiveViews {
     ConfigReader<T> reader =
         values ->
             ListGaps.closing(
-                new StoredProperties(prefix, values, ROOT + "."),
+                new StoredProperties(TextPrefix.completed(prefix), values, ROOT + "."),
                 stored -> bind.apply(stored, values));
     ConfigView<T> view =
         open(

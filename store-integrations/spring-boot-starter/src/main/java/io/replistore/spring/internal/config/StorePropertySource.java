@@ -6,6 +6,7 @@ import io.replistore.api.config.ConfigRejection;
 import io.replistore.api.config.ConfigVersion;
 import io.replistore.api.config.ConfigView;
 import io.replistore.api.internal.Log;
+import io.replistore.api.internal.TextPrefix;
 import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.recipes.config.RejectionText;
 import io.replistore.core.internal.recipes.config.StoreConfig;
@@ -96,7 +97,9 @@ public final class StorePropertySource
     this.context = context;
     this.live = live;
     this.early = EarlyReads.end(context.getEnvironment()); // before the checks read anything
-    this.reader = new StorePropertiesReader(prefix, context, live.binding(), early, this::useOf);
+    this.reader =
+        new StorePropertiesReader(
+            TextPrefix.completed(prefix), context, live.binding(), early, this::useOf);
     this.logLevels = new LogLevels(context);
     this.view = live.open(prefix, reader, reader::relax, true);
     this.ready = view.ready();
