@@ -54,7 +54,11 @@ public record KeyQuery<K>(
     return new KeyQuery<>(leadingParts, from, Optional.of(key), options);
   }
 
-  /** Reads at most {@code entries} entries; see {@link RangeOptions#limit(long)}. */
+  /**
+   * Reads at most {@code entries} entries; see {@link RangeOptions#limit(long)}. If the last key of
+   * a page in key order cannot be decoded, the page continues to one that can, by up to 100
+   * entries, so that {@link KeySpace#entriesAfter} can follow it.
+   */
   public KeyQuery<K> limit(long entries) {
     return reading(o -> o.limit(entries));
   }

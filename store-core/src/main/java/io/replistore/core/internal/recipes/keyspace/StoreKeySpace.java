@@ -6,6 +6,7 @@ import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.codec.Codec;
+import io.replistore.api.error.UndecodableException.Part;
 import io.replistore.api.keyspace.Entries;
 import io.replistore.api.keyspace.Entry;
 import io.replistore.api.keyspace.KeyQuery;
@@ -20,6 +21,7 @@ import io.replistore.api.kv.PutOptions;
 import io.replistore.api.kv.RangeOptions;
 import io.replistore.api.kv.RangeOptions.Projection;
 import io.replistore.api.kv.RangeResult;
+import io.replistore.api.kv.Sort;
 import io.replistore.api.kv.TxnResult;
 import io.replistore.api.stm.Stm;
 import io.replistore.api.stm.StmContext;
@@ -29,6 +31,7 @@ import io.replistore.api.watch.WatchSource;
 import io.replistore.api.watch.Watcher;
 import io.replistore.core.internal.recipes.runtime.ForwardingListener;
 import io.replistore.core.internal.recipes.runtime.MappedSource;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
@@ -37,6 +40,9 @@ import java.util.stream.Stream;
 
 /** Keys and values of the application's types in a store of bytes. */
 public final class StoreKeySpace<K, V> implements KeySpace<K, V> {
+  /** Bounded, because with the wrong codec a page would become the whole key space. */
+  private static final int BEYOND_LIMIT_MAX = 100;
+
   private final ReplicatedStore store;
   private final EntryCodec<K, V> coding;
 
@@ -147,7 +153,30 @@ public final class StoreKeySpace<K, V> implements KeySpace<K, V> {
     return read(coding.rangeAfter(key, chosen), chosen);
   }
 
+  /** The next page follows the last key, so a page continues to a key that can be decoded. */
   private Entries<K, V> read(KeyRange range, KeyQuery<K> query) {
+    Entries<K, V> page = readOnce(range, query);
+    int size = page.entries().size();
+    if (!page.more()
+        || query.options().sort().target() != Sort.Target.KEY
+        || hasKey(page.entries().getLast())) {
+      return page;
+    }
+    Entries<K, V> longer = readOnce(range, query.limit(size + BEYOND_LIMIT_MAX));
+    List<Entry<K, V>> entries = longer.entries();
+    for (int end = size; end < entries.size(); end++) {
+      if (hasKey(entries.get(end - 1))) {
+        return new Entries<>(longer.header(), entries.subList(0, end), true);
+      }
+    }
+    return longer;
+  }
+
+  private static boolean hasKey(Entry<?, ?> entry) {
+    return entry.failure().filter(failure -> failure.part() == Part.KEY).isEmpty();
+  }
+
+  private Entries<K, V> readOnce(KeyRange range, KeyQuery<K> query) {
     RangeResult result = store.kv().range(range, o -> withValues(query));
     return new Entries<>(
         result.header(),

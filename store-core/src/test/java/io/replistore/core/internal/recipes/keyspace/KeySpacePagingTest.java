@@ -3,6 +3,7 @@ package io.replistore.core.internal.recipes.keyspace;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.codec.Codec;
 import io.replistore.api.error.InvalidArgumentException;
@@ -45,6 +46,21 @@ class KeySpacePagingTest {
         .extracting(Entry::key)
         .containsExactly(2L);
     assertThat(numbers.entriesAfter(9L, query).entries()).isEmpty();
+  }
+
+  @Test
+  void page_thatWouldEndWithAnUndecodableKey_continuesToOneThatCanBeFollowed() {
+    store.kv().put(numbers.keyOf(-3L).concat(Bytes.utf8("a")), Bytes.empty());
+    store.kv().put(numbers.keyOf(-3L).concat(Bytes.utf8("b")), Bytes.empty());
+
+    Entries<Long, String> page = numbers.entries(q -> q.limit(2));
+
+    assertThat(page.entries())
+        .extracting(entry -> entry.failure().isPresent())
+        .containsExactly(false, true, true, false);
+    assertThat(page.entries().getLast().key()).isEqualTo(-2);
+    assertThat(page.more()).isTrue();
+    assertThat(numbers.entries(q -> q.before(-2L).limit(2)).more()).isFalse();
   }
 
   @Test
