@@ -1,6 +1,7 @@
 package io.replistore.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
@@ -106,6 +107,41 @@ class PrefixWithoutSlashTest {
       admin.eraseHistory("/shop/", admin.values("/shop/").revision());
     });
     application.run(context -> assertThat(versions("/shop/")).doesNotContain(first));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"rate", "db/url", ".rate"})
+  void valueThatTheSlashExcludes_failsTheStart_untilItIsMoved(String name) {
+    former.change(edit -> edit.put(name, "9"));
+    former.close();
+    store.kv().put("/shopping/rate", "1");
+    ApplicationContextRunner application =
+        runner.withPropertyValues("replistore.config.prefix=/shop");
+
+    application.run(context ->
+        assertThat(context)
+            .getFailure()
+            .hasStackTraceContaining("1 stored keys")
+            .hasStackTraceContaining("/shop" + name));
+    runner.run(context ->
+        assertThatThrownBy(
+                () -> context.getBean(LiveConfigurations.class).view("/shop", Limits.class))
+            .hasMessageContaining("/shop" + name));
+    application
+        .withPropertyValues("replistore.config.fail-fast=false")
+        .run(context -> assertThat(context).hasNotFailed());
+    store.kv().delete("/shop" + name);
+    application.run(context -> assertThat(context).hasNotFailed());
+  }
+
+  @Test
+  void change_ofANameWithTheFormerSlash_isRejected() {
+    runner.run(context -> {
+      ConfigView<Limits> view =
+          context.getBean(LiveConfigurations.class).view("/shop", Limits.class);
+      assertThatThrownBy(() -> view.change(edit -> edit.put("/rate", "7")))
+          .hasMessageContaining("must not begin with a slash");
+    });
   }
 
   @Test

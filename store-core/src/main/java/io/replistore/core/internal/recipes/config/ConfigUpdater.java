@@ -4,7 +4,6 @@ import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.StoreLimits;
-import io.replistore.api.config.ConfigEdit;
 import io.replistore.api.config.ConfigReader;
 import io.replistore.api.config.ConfigValues;
 import io.replistore.api.config.ConfigVersion;
@@ -38,7 +37,7 @@ record ConfigUpdater<T>(
   /** How often the edit may run. Attempts that only repeat the validation do not count. */
   private static final int EDITS_MAX = 20;
 
-  ConfigVersion<T> make(Consumer<ConfigEdit> change) {
+  ConfigVersion<T> make(Consumer<Edits> change) {
     ConflictRetry retry = ConflictRetry.ofTransactions(LockSupport::parkNanos);
     Edits edit = null;
     int edits = 0;

@@ -2,6 +2,7 @@ package io.replistore.core.internal.recipes.config;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
+import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.admin.ConfigSetting;
@@ -16,6 +17,7 @@ import io.replistore.api.config.ConfigView;
 import io.replistore.api.error.ConfigRejectedException;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.LimitExceededException;
+import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.internal.InvalidChange;
@@ -85,6 +87,9 @@ public final class StoreConfig<T> implements ConfigView<T> {
 
   /** What the local data in {@link #known} proves. Written with the lock held. */
   private volatile LocalData source = LocalData.MISSING;
+
+  /** Whether the application has named the prefix without its final slash. */
+  private volatile boolean isSlashAppended;
 
   /** Null if the application uses each version as soon as the view accepts it. */
   private volatile @Nullable Use<T> use;
@@ -347,6 +352,7 @@ public final class StoreConfig<T> implements ConfigView<T> {
    * Spring Boot starter, which appends a slash to that prefix.
    */
   public CompletableFuture<Void> inheritHistory(Bytes former) {
+    isSlashAppended = true;
     if (recorder.isEmpty()) {
       return CompletableFuture.completedFuture(null);
     }
@@ -367,6 +373,40 @@ public final class StoreConfig<T> implements ConfigView<T> {
             .exceptionally(closedMeanwhile -> null);
     recorder.get().recordAfter(copied);
     return copied;
+  }
+
+  /**
+   * The keys that may have been values under the prefix {@code former}, and that the slash
+   * excludes: "/shop.rate", and "/shoprate" if a change may have written it. Reads local data.
+   *
+   * <p>The history cannot tell who has written a key, because it is bounded and optional. But each
+   * change has also put the key that equals the prefix.
+   */
+  public List<Bytes> keysLeftBehind(Bytes former) {
+    try {
+      Revision changed =
+          store
+              .kv()
+              .get(former, o -> o.serializable())
+              .find()
+              .map(KeyValue::modRevision)
+              .orElse(Revision.ZERO);
+      Bytes start = changed.equals(Revision.ZERO) ? former.concat(Bytes.utf8(".")) : former;
+      return store
+          .kv()
+          .range(KeyRange.prefix(start), o -> o.serializable().keysOnly())
+          .keyValues()
+          .stream()
+          .filter(entry -> {
+            String name = ConfigContent.name(former, entry.key()).utf8();
+            return name.matches("\\.[^/]+")
+                || (name.matches("[\\p{L}\\d\\[].*") && !entry.createRevision().isAfter(changed));
+          })
+          .map(KeyValue::key)
+          .toList();
+    } catch (NotPermittedException _) {
+      return List.of(); // This role could not use the former prefix either.
+    }
   }
 
   private void keepValidVersion(ConfigState<T> state) {
@@ -593,7 +633,21 @@ public final class StoreConfig<T> implements ConfigView<T> {
 
   @Override
   public ConfigVersion<T> change(Consumer<ConfigEdit> edit) {
-    return updater.make(Objects.requireNonNull(edit, "edit"));
+    Objects.requireNonNull(edit, "edit");
+    return updater.make(change -> {
+      edit.accept(change);
+      change.edits.keySet().forEach(this::checkName);
+    });
+  }
+
+  /** Under "/shop", "/rate" meant "/shop/rate". That key would now hide "/shop//rate". */
+  private void checkName(Bytes name) {
+    if (isSlashAppended && name.startsWith(Bytes.utf8("/"))) {
+      throw new InvalidArgumentException(
+          "name",
+          name.utf8(),
+          "must not begin with a slash, because one is appended to the prefix: " + prefix);
+    }
   }
 
   @Override

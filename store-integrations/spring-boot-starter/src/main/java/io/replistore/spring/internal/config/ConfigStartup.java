@@ -50,6 +50,8 @@ final class ConfigStartup {
   /** The revision of a store that has never been written to. */
   private static final Revision EMPTY_STORE = Revision.of(1);
 
+  private static final int KEYS_SHOWN_MAX = 20;
+
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
   private static final Duration LOG_INTERVAL = Duration.ofSeconds(10);
 
@@ -118,6 +120,25 @@ final class ConfigStartup {
     if (isCurrent) {
       inherited.join();
     }
+    if (!prefix.equals(given) && (isCurrent || isUsable) && view instanceof StoreConfig<T> config) {
+      try {
+        List<Bytes> keys = config.keysLeftBehind(Bytes.utf8(given));
+        // They may have been moved while this member was down.
+        if (!keys.isEmpty() && !isCurrent && awaitReady(view, true, true)) {
+          inherited.join();
+          keys = config.keysLeftBehind(Bytes.utf8(given));
+        }
+        if (!keys.isEmpty()) {
+          throw leftBehind(given, keys);
+        }
+      } catch (IllegalStateException | StoreException e) {
+        if (failFast) {
+          view.close();
+          throw e;
+        }
+        log.warn("stored values may be ignored prefix={} reason={}", prefix, e.getMessage());
+      }
+    }
     while (current(view).isEmpty() && view.rejected().isPresent() && relax.getAsBoolean()) {
       reread(view);
     }
@@ -136,6 +157,12 @@ final class ConfigStartup {
             + cause.getMessage()
             + ". Correct it through a running instance, or start with replistore.config.fail-fast=false",
         cause);
+  }
+
+  private static IllegalStateException leftBehind(String given, List<Bytes> keys) {
+    return new IllegalStateException(
+        "the prefix \"%1$s\" now means \"%1$s/\", which ignores %2$d stored keys: %3$s. Put each value below \"%1$s/\" and delete its key; earlier releases read it there too. If no instance runs, start with replistore.config.fail-fast=false to do so. If the keys belong to something else, write the prefix as \"%1$s/\""
+            .formatted(given, keys.size(), keys.stream().limit(KEYS_SHOWN_MAX).toList()));
   }
 
   private static <T> T read(ConfigReader<T> reader, ConfigValues values) {
