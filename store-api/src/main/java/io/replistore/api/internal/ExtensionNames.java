@@ -14,6 +14,9 @@ public final class ExtensionNames {
   /** Replies with the cluster ID and the history to a request for a ticket. */
   public static final String CLUSTER = "cluster";
 
+  /** Replies to a request for a ticket with a hash of the prefix, if a namespace is served. */
+  public static final String NAMESPACE = "namespace";
+
   /** The ID of a write that the client may retry. */
   public static final String WRITE_ID = "write-id";
 

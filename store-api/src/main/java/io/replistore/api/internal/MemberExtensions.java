@@ -1,6 +1,7 @@
 package io.replistore.api.internal;
 
 import io.replistore.api.AsyncStore;
+import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.admin.Usage;
 import io.replistore.api.error.NotPermittedException;
@@ -23,6 +24,11 @@ public interface MemberExtensions {
   /** Whether the store is a member or a scope of one, and so supports all extensions. */
   default boolean isMember() {
     return false;
+  }
+
+  /** The prefix of this scope's keys in the whole store; empty outside a namespace. */
+  default Bytes prefix() {
+    return Bytes.empty();
   }
 
   /** Whether the member raises {@link io.replistore.api.cluster.Alarm#SLOW_DISK}. Never blocks. */

@@ -1,6 +1,8 @@
 package io.replistore.core.internal.engine;
 
 import io.replistore.api.cluster.TimingListener.Operation;
+import io.replistore.api.error.InvalidArgumentException;
+import io.replistore.api.kv.ReadConsistency;
 import io.replistore.api.kv.TxnOptions;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.kv.TxnResult;
@@ -33,9 +35,12 @@ final class TxnCommitter {
   }
 
   TxnResult commit(TxnRequest given, TxnOptions options) {
+    Duration timeout = options.timeout().orElse(defaultTimeout);
+    if (needsCluster(given)) {
+      BlockingCalls.forRead(reader.whenReady(ReadConsistency.LINEARIZABLE, timeout), timeout);
+    }
     TxnRequest request = requests.validator().checkTxn(given, store);
     if (request.onlyReads()) {
-      Duration timeout = options.timeout().orElse(defaultTimeout);
       return reader
           .timings()
           .measure(
@@ -49,6 +54,30 @@ final class TxnCommitter {
   }
 
   CompletableFuture<TxnResult> commitAsync(
+      TxnRequest given, TxnOptions options, Callbacks callbacks) {
+    if (!needsCluster(given)) {
+      return checkAndSend(given, options, callbacks);
+    }
+    Duration timeout = options.timeout().orElse(defaultTimeout);
+    return callbacks
+        .after(() -> reader.whenReady(ReadConsistency.LINEARIZABLE, timeout), _ -> given)
+        .thenCompose(request -> checkAndSend(request, options, callbacks));
+  }
+
+  /** A new member must catch up before it can tell whether another's guard is of its cluster. */
+  private boolean needsCluster(TxnRequest request) {
+    if (store.history() != 0) {
+      return false;
+    }
+    try {
+      requests.validator().checkTxn(request, store);
+      return false;
+    } catch (InvalidArgumentException _) {
+      return true;
+    }
+  }
+
+  private CompletableFuture<TxnResult> checkAndSend(
       TxnRequest given, TxnOptions options, Callbacks callbacks) {
     TxnRequest request = requests.validator().checkTxn(given, store);
     if (request.onlyReads()) {

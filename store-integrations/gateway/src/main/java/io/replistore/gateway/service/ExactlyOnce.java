@@ -2,6 +2,7 @@ package io.replistore.gateway.service;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.replistore.api.Bytes;
 import io.replistore.api.error.ConditionFailedException;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.UnavailableException;
@@ -85,6 +86,11 @@ public final class ExactlyOnce {
       caller
           .extensions()
           .reply(ExtensionNames.CLUSTER, HEX.toHexDigits(clusterId) + HEX.toHexDigits(history));
+      Bytes prefix = MemberExtensions.of(caller.direct()).prefix();
+      if (!prefix.isEmpty()) {
+        UUID hash = UUID.nameUUIDFromBytes(prefix.toByteArray());
+        caller.extensions().reply(ExtensionNames.NAMESPACE, hash.toString());
+      }
     }
   }
 

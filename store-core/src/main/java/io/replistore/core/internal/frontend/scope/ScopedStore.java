@@ -287,6 +287,11 @@ public final class ScopedStore implements ReplicatedStore {
     }
 
     @Override
+    public Bytes prefix() {
+      return extensions.prefix().concat(prefix.place(Bytes.empty()));
+    }
+
+    @Override
     public boolean hasSlowDisk() {
       return extensions.hasSlowDisk();
     }

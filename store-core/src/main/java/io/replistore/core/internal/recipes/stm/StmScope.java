@@ -5,7 +5,6 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.keyspace.KeySpace;
 import io.replistore.core.internal.recipes.runtime.Origin;
-import io.replistore.core.internal.recipes.runtime.StoreIdentity;
 import java.util.function.Consumer;
 
 /**
@@ -44,7 +43,7 @@ public record StmScope(ReplicatedStore store, Origin origin, Consumer<String> pe
     }
     StmScope home = ((Provider) space.store().coordination()).stmScope();
     Bytes absolute = home.origin.prefix().concat(space.prefix());
-    if (!isSameStore(home.origin.store())) {
+    if (!isSameStore(home)) {
       throw new InvalidArgumentException(
           "key space",
           absolute.toString(),
@@ -62,9 +61,18 @@ public record StmScope(ReplicatedStore store, Origin origin, Consumer<String> pe
     return home;
   }
 
-  /** Unlike a guard, a key space can come from a store that does not know its cluster yet. */
-  private boolean isSameStore(StoreIdentity other) {
-    return origin.store().equals(other)
-        || (other.history() != 0 && origin.store().isSameStore(other));
+  private boolean isSameStore(StmScope other) {
+    if (!origin.store().equals(other.origin.store())) {
+      learnCluster();
+      other.learnCluster();
+    }
+    return origin.store().isSameStore(other.origin.store());
+  }
+
+  /** A member or client that has just opened may not know its cluster before its first read. */
+  private void learnCluster() {
+    if (origin.store().history() == 0) {
+      var _ = store.txn().commit();
+    }
   }
 }

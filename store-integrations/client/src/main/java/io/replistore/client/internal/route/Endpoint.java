@@ -70,6 +70,7 @@ public final class Endpoint {
   private record Probe(
       ResponseHeader header,
       @Nullable Ticket ticket,
+      String namespace,
       boolean isStopping,
       boolean isUnready,
       boolean isSlow) {}
@@ -116,6 +117,7 @@ public final class Endpoint {
   private @Nullable Throwable failure;
   private ResponseHeader last = ResponseHeader.getDefaultInstance();
   private @Nullable Ticket ticket;
+  private String namespace = "";
   private ClusterIdentity cluster = ClusterIdentity.NONE;
 
   /**
@@ -189,6 +191,11 @@ public final class Endpoint {
   /** As of its last probe that succeeded, or that lacked only a login. */
   ClusterIdentity cluster() {
     return cluster;
+  }
+
+  /** Identifies the namespace that it serves to this client; empty for the whole store. */
+  String namespace() {
+    return namespace;
   }
 
   /** Null unless its last successful probe has confirmed that it deduplicates writes. */
@@ -427,6 +434,7 @@ public final class Endpoint {
             new Probe(
                 response.getHeader(),
                 Ticket.in(replies),
+                replies.getOrDefault(ExtensionNames.NAMESPACE, ""),
                 replies.containsKey(ExtensionNames.STOPPING),
                 replies.containsKey(ExtensionNames.UNREADY),
                 replies.containsKey(ExtensionNames.SLOW)));
@@ -451,6 +459,7 @@ public final class Endpoint {
     isSlow = probe.isSlow();
     last = probe.header();
     ticket = probe.ticket();
+    namespace = probe.namespace();
     cluster = new ClusterIdentity(last.getClusterId(), ticket == null ? 0 : ticket.history());
     misses = 0;
     if (!isUnready) {

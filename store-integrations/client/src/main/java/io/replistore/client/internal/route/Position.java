@@ -25,6 +25,7 @@ public final class Position implements StoreIdentity {
   private final List<Runnable> resetListeners = new CopyOnWriteArrayList<>();
   private final Map<Long, MemberId> names = new ConcurrentHashMap<>();
   private volatile ClusterIdentity cluster = ClusterIdentity.NONE;
+  private volatile String namespace = "";
   private volatile long revision;
   private volatile long term;
   private final AtomicLong epoch = new AtomicLong();
@@ -53,6 +54,15 @@ public final class Position implements StoreIdentity {
   @Override
   public long history() {
     return cluster.mostSpecific();
+  }
+
+  @Override
+  public String namespace() {
+    return namespace;
+  }
+
+  void setNamespace(String served) {
+    namespace = served;
   }
 
   ClusterIdentity cluster() {

@@ -233,6 +233,7 @@ public final class Router implements Endpoint.Observer {
       position.observe(header, floor, false);
       return false;
     }
+    position.setNamespace(endpoint.namespace());
     position.observeProbe(cluster, header, floor, isLinearizable);
     // etcd responds to the probe from its own data, which may be stale or restored.
     return header.getRevision() < floor.revision();
