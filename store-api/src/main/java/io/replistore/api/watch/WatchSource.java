@@ -28,8 +28,9 @@ public interface WatchSource<S> extends AutoCloseable {
    * Returns the next signal, and waits for one if there is none. If the watch has ended with a
    * {@linkplain WatchSignal.Closed#cause() cause}, the calls after that signal throw the cause.
    *
-   * @param timeout by the store's clock; there is no upper limit. Zero does not wait, so a later
-   *     call may return a change that has already happened; with a manual clock, this call does
+   * @param timeout by the store's clock; there is no upper limit. Zero returns what is queued, but
+   *     does not wait for the history or the network, so a later call may return a change that has
+   *     already happened; with a manual clock, this call does
    * @return empty if no signal arrived within {@code timeout}; the watch then continues
    * @throws CompactedException if an earlier call has returned {@link WatchSignal.Compacted}
    * @throws StoreClosedException if an earlier call has reported that the store was closed

@@ -177,6 +177,20 @@ class PulledWatchTest {
   }
 
   @Test
+  void readerThatNeverWaits_drainsWhatIsQueued() {
+    try (ReplicatedStore threaded = InMemoryStore.create();
+        WatchSource<WatchSignal> polled = threaded.watch().pull(KEY)) {
+      List<Revision> written =
+          IntStream.range(0, 20).mapToObj(_ -> threaded.kv().put("k", "").revision()).toList();
+      threaded.kv().put("other", ""); // The last change has reached the watchers by now.
+
+      for (Revision queued : written) {
+        assertThat(revisions(polled.next(ZERO))).containsExactly(queued);
+      }
+    }
+  }
+
+  @Test
   void readerRacesWithAWriter_missesNothing() throws Exception {
     try (ReplicatedStore threaded = InMemoryStore.create();
         WatchSource<WatchSignal> racing = threaded.watch().pull(KEY)) {

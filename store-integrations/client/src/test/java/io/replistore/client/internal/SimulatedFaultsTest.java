@@ -204,6 +204,23 @@ class SimulatedFaultsTest {
   }
 
   @Test
+  void stalledWatcherOfAQuietKey_needsNoHistoryBeforeItsFirstChange() {
+    start(1);
+    Checked checked = new Checked();
+    servers.put("last");
+    loop.advance(TIMEOUT);
+
+    checked.watcher.suspend();
+    loop.advance(TIMEOUT);
+    servers.put("other");
+    int first = servers.put(checked.key);
+    loop.advance(TIMEOUT);
+
+    checked.assertComplete();
+    assertThat(servers.lastWatchStart).isEqualTo(first);
+  }
+
+  @Test
   void suspendedWatcher_keepsItsServerWatch_untilItStallsAndDropsItsEvents() {
     start(1);
     Checked checked = new Checked();

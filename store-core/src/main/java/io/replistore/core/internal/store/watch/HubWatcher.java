@@ -52,6 +52,7 @@ final class HubWatcher implements Watcher {
   private final EventFilter filter;
   private final WatcherTask task;
   private final DispatchQueues.Lane lane;
+  private final boolean isPulled;
 
   /**
    * A private monitor, because the application holds the watcher and could synchronize on that
@@ -92,9 +93,10 @@ final class HubWatcher implements Watcher {
     this.range = range;
     this.filter = EventFilter.of(options);
     this.task = new WatcherTask(hub, this, lane.space(), options, listener);
-    this.suspended = listener instanceof StartsSuspended;
+    this.isPulled = listener instanceof StartsSuspended;
+    this.suspended = isPulled;
     int eventsMax = hub.backlogEventsMax();
-    this.backlog = new Backlog(suspended ? Math.min(eventsMax, PULLED_EVENTS_MAX) : eventsMax);
+    this.backlog = new Backlog(isPulled ? Math.min(eventsMax, PULLED_EVENTS_MAX) : eventsMax);
     this.next = next;
   }
 
@@ -395,6 +397,10 @@ final class HubWatcher implements Watcher {
   public void resume() {
     synchronized (lock) {
       suspended = false;
+      WatchSignal queued = isPulled && !scheduled ? backlog.poll() : null;
+      if (queued != null) {
+        task.handOver(queued);
+      }
     }
     runTask();
   }

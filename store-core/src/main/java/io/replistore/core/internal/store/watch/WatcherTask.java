@@ -115,13 +115,18 @@ final class WatcherTask implements CallTracker.Caller {
     return signal instanceof Closed || signal instanceof Compacted;
   }
 
-  private void deliver(WatchSignal signal) {
+  /** Calls the listener. Outside a turn, only for that of a source, which cannot block or throw. */
+  void handOver(WatchSignal signal) {
     if (progressIntervalNanos > 0) {
       lastSentNanos = hub.nanos();
     }
+    listener.onSignal(signal);
+  }
+
+  private void deliver(WatchSignal signal) {
     CallTracker.begin(this);
     try {
-      listener.onSignal(signal);
+      handOver(signal);
     } catch (CompactedException e) {
       hub.end(watcher, isReading(signal, e) ? compacted(e) : failed(e));
     } catch (Throwable e) {

@@ -62,7 +62,7 @@ final class Mailbox {
   private record Queued(WatchSignal signal, long bytes) {}
 
   /**
-   * Calls {@code listener} on {@code threads}.
+   * Calls {@code listener} on {@code threads}, unless it {@link StartsSuspended}.
    *
    * @param onDrained called when it is empty again after {@link #isFull} returned true
    * @param onEnded called after the last signal
@@ -77,9 +77,8 @@ final class Mailbox {
     this.limits = limits;
     this.onDrained = onDrained;
     this.onEnded = onEnded;
-    this.turn = new CoalescingTask(threads, this::deliver);
     this.isSuspended = listener instanceof StartsSuspended;
-    this.suspendedTicks = isSuspended ? STALLED_TICKS : 0;
+    this.turn = new CoalescingTask(isSuspended ? Runnable::run : threads, this::deliver);
   }
 
   void add(WatchSignal signal, long bytes) {
@@ -100,14 +99,13 @@ final class Mailbox {
   }
 
   /**
-   * Whether the watch is to be paused until {@code onDrained} is called. A short suspension does
-   * not count, because a source suspends after each signal, and a pause costs a new server watch.
+   * Whether the watch is to be paused until {@code onDrained} is called. A suspension counts only
+   * after {@link #shed} has dropped events: a pause costs a new server watch, and the position of a
+   * paused watcher ages until it is compacted, even if its range is quiet.
    */
   synchronized boolean isFull() {
     wasFull |=
-        suspendedTicks == STALLED_TICKS
-            || events >= limits.eventsMax()
-            || (events > 0 && limits.bytes().get() > limits.bytesMax());
+        events >= limits.eventsMax() || (events > 0 && limits.bytes().get() > limits.bytesMax());
     return wasFull;
   }
 

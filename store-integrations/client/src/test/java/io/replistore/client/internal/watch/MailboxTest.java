@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.watch.WatchListener;
 import io.replistore.api.watch.WatchSignal;
 import io.replistore.core.InMemoryStore;
+import io.replistore.core.internal.common.threads.StartsSuspended;
 import io.replistore.core.time.ManualTicker;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
@@ -24,6 +26,26 @@ class MailboxTest {
       store.kv().put("k", "");
       return source.next(Duration.ZERO).orElseThrow();
     }
+  }
+
+  @Test
+  void source_getsAQueuedSignalAsItResumes_withoutAListenerThread() {
+    class Source implements WatchListener, StartsSuspended {
+      int signals;
+
+      @Override
+      public void onSignal(WatchSignal signal) {
+        signals++;
+      }
+    }
+    Source source = new Source();
+    Mailbox mailbox = new Mailbox(source, task -> {}, limits, () -> {}, () -> {});
+    mailbox.add(events(), 100);
+    assertThat(source.signals).isZero();
+
+    mailbox.resume();
+
+    assertThat(source.signals).isOne();
   }
 
   @Test
