@@ -2,6 +2,7 @@ package io.replistore.history;
 
 import io.replistore.api.KeyValue;
 import io.replistore.api.kv.Compare;
+import io.replistore.core.internal.recipes.runtime.Origin;
 import java.util.Collection;
 
 /** Evaluates a transaction's compare. */
@@ -9,6 +10,9 @@ final class Condition {
   private Condition() {}
 
   static boolean holds(Compare compare, State state) {
+    if (compare instanceof Origin.Bound guard) {
+      return holds(guard.compare(), state);
+    }
     Collection<KeyValue> entries = state.range(compare.range()).values();
     if (compare instanceof Compare.OfValue ofValue) {
       return !entries.isEmpty()

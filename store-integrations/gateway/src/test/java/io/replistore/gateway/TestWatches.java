@@ -7,6 +7,8 @@ import io.replistore.api.view.ViewOptions;
 import io.replistore.api.watch.SnapshotAndWatch;
 import io.replistore.api.watch.WatchListener;
 import io.replistore.api.watch.WatchOptions;
+import io.replistore.api.watch.WatchSignal;
+import io.replistore.api.watch.WatchSource;
 import io.replistore.api.watch.Watcher;
 import io.replistore.api.watch.Watches;
 import io.replistore.core.internal.recipes.Proxies;
@@ -30,6 +32,11 @@ public interface TestWatches extends Watches {
   @Override
   default SnapshotAndWatch snapshotAndWatch(
       KeyRange range, UnaryOperator<WatchOptions> options, WatchListener listener) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  default WatchSource<WatchSignal> pull(KeyRange range, UnaryOperator<WatchOptions> options) {
     throw new UnsupportedOperationException();
   }
 
