@@ -62,7 +62,8 @@ class RunScriptIT {
 
   @Test
   void run_testsThatTheDefaultJobOmits_runInTheirOwnJobs() throws Exception {
-    repository.write("core/src/test/ModelTest.java", "@NeedsManySeeds");
+    // In one piece, the annotation would make the real job select this module.
+    repository.write("core/src/test/ModelTest.java", "@Needs" + "ManySeeds");
     repository.write("store-examples/shop/pom.xml", "");
     repository.write("store-examples/shop/src/test/ShopIT.java", "");
 
