@@ -62,6 +62,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -72,6 +73,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -279,34 +281,51 @@ class ScopeTableTest {
   @ParameterizedTest
   @EnumSource
   void onAMember(Scope scope) {
-    try (ReplicatedStore member = InMemoryStore.create()) {
-      checkTable(member, scope);
-    }
+    checkTable(
+        scope,
+        use -> {
+          try (ReplicatedStore member = InMemoryStore.create()) {
+            use.accept(member);
+          }
+        });
   }
 
   @NeedsSockets
   @ParameterizedTest
   @EnumSource
   void onAClient(Scope scope) {
-    try (Server server = Server.Kind.GATEWAY.start();
-        ReplicatedStore client = server.client()) {
-      checkTable(client, scope);
-    }
+    checkTable(
+        scope,
+        use -> {
+          try (Server server = Server.Kind.GATEWAY.start();
+              ReplicatedStore client = server.client()) {
+            use.accept(client);
+          }
+        });
   }
 
-  private static void checkTable(ReplicatedStore root, Scope scope) {
-    assertAll(
-        TABLE.stream()
-            .flatMap(row ->
-                row.methods()
-                    .map(method ->
-                        () -> {
-                          try (Trial trial = new Trial(root, scope, row, method)) {
-                            trial.check();
-                          } catch (Exception | AssertionError e) {
-                            throw new AssertionError(unqualified(method.toString()) + ": " + e, e);
-                          }
-                        })));
+  /** A closed view may still write its history, so a trial that reads one gets its own store. */
+  private static void checkTable(Scope scope, Consumer<Consumer<ReplicatedStore>> inNewStore) {
+    inNewStore.accept(shared -> {
+      List<Executable> trials = new ArrayList<>();
+      for (Row row : TABLE) {
+        for (Method method : row.methods().toList()) {
+          trials.add(
+              row.type() == Admin.class
+                  ? () -> inNewStore.accept(own -> check(own, scope, row, method))
+                  : () -> check(shared, scope, row, method));
+        }
+      }
+      assertAll(trials);
+    });
+  }
+
+  private static void check(ReplicatedStore root, Scope scope, Row row, Method method) {
+    try (Trial trial = new Trial(root, scope, row, method)) {
+      trial.check();
+    } catch (Exception | AssertionError e) {
+      throw new AssertionError(unqualified(method.toString()) + ": " + e, e);
+    }
   }
 
   private static Stream<Method> methodsOf(Class<?> type) {
@@ -400,12 +419,13 @@ class ScopeTableTest {
     void check() {
       fill();
       if (row.type() == Admin.class) {
-        keep(writable.coordination().config("s/", READER)).ready().join();
-        // A history gets no version for the values that it already ends with.
-        former = root.kv().put(scope.prefix + "s/k", "own " + current).revision();
-        awaitHistory(former);
-        fill();
-        awaitHistory(current);
+        ConfigView<String> config = keep(writable.coordination().config("s/", READER));
+        config.ready().join();
+        former = config.change(edit -> edit.put("k", "own before")).revision();
+        // The view must see each version, and records it in the background.
+        awaitThat(() -> config.value().equals("own before"));
+        current = config.change(edit -> edit.put("k", "own")).revision();
+        awaitThat(() -> isInHistory(former) && isInHistory(current));
       }
       Map<String, Revision> before = revisions();
       boolean writes = row.effect() == WRITES || row.effect() == FENCES;
@@ -438,8 +458,8 @@ class ScopeTableTest {
       }
     }
 
-    private void awaitHistory(Revision revision) {
-      await().pollInterval(Duration.ofMillis(5)).atMost(LONG).until(() -> isInHistory(revision));
+    private static void awaitThat(Callable<Boolean> condition) {
+      await().pollInterval(Duration.ofMillis(5)).atMost(LONG).until(condition);
     }
 
     private boolean isInHistory(Revision revision) {
