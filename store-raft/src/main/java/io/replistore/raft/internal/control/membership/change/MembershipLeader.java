@@ -326,7 +326,7 @@ public final class MembershipLeader {
 
   /** Whether a learner with {@code applied} entries of the log has most of it. */
   public static boolean isReady(long applied, long leaderIndex) {
-    return applied > 0 && applied >= leaderIndex / 100 * READY_PERCENT;
+    return applied > 0 && applied >= leaderIndex * READY_PERCENT / 100;
   }
 
   /** Polls all members that would be voters after the change, and fails if too few respond. */

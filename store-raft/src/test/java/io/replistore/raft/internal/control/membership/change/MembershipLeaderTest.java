@@ -38,6 +38,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** When a learner may be promoted: a is the sole voter, b is a learner. */
 class MembershipLeaderTest {
@@ -170,6 +172,14 @@ class MembershipLeaderTest {
         .withThrowableThat()
         .withCauseInstanceOf(LearnerNotReadyException.class);
     assertThat(port.proposals).isEmpty();
+  }
+
+  /** The last entry is always excused, because a learner applies it after the leader. */
+  @ParameterizedTest
+  @CsvSource({"2, 1", "5, 4", "99, 89", "199, 179", "1000, 900"})
+  void isReady_atAnyIndex_needsNineTenthsOfTheLog(long leaderIndex, long needed) {
+    assertThat(MembershipLeader.isReady(needed, leaderIndex)).isTrue();
+    assertThat(MembershipLeader.isReady(needed - 1, leaderIndex)).isFalse();
   }
 
   private void publish(MemberTable table) {
