@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.codec.Codec;
+import io.replistore.api.error.DuplicateKeyException;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.keyspace.KeySpace;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.core.InMemoryStore;
+import io.replistore.core.LoopbackPorts;
 import io.replistore.core.NeedsSockets;
 import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
@@ -82,5 +84,40 @@ class OtherInstanceTest {
 
       assertThat(result.join().succeeded()).isTrue();
     }
+  }
+
+  @Test
+  void memberWithoutData_rejectsAnInvalidTransactionWithoutAQuorum() {
+    try (TestCluster cluster = TestCluster.open()) {
+      Compare guard = guard(cluster.leader().store());
+      TestMember empty = cluster.followers().getFirst();
+      empty.stop();
+      empty.loseDisk();
+      cluster.network().isolate(empty);
+
+      assertRejectsInvalidTransactions(empty.restart(), guard);
+    }
+  }
+
+  @Test
+  void clientThatHasJustOpened_rejectsAnInvalidTransactionWithoutAServer() {
+    RemoteStoreConfig config =
+        RemoteStoreConfig.builder().endpoints("127.0.0.1:" + LoopbackPorts.free()).build();
+    try (ReplicatedStore member = InMemoryStore.create();
+        ReplicatedStore client = RemoteStore.open(config)) {
+      assertRejectsInvalidTransactions(client, guard(member));
+    }
+  }
+
+  /** Both are invalid whichever cluster {@code guard} belongs to. */
+  private static void assertRejectsInvalidTransactions(ReplicatedStore store, Compare guard) {
+    record OwnGuard(KeyRange range, Compare.Operator operator) implements Compare.Guard {}
+    Compare imitation = new OwnGuard(guard.range(), guard.operator());
+    TxnRequest duplicates = TxnRequest.when(guard).then(Op.put("a", "1"), Op.put("a", "2"));
+
+    assertThatThrownBy(() -> store.txn().when(imitation).commit())
+        .isInstanceOf(InvalidArgumentException.class);
+    assertThatThrownBy(() -> store.async().txn(duplicates))
+        .isInstanceOf(DuplicateKeyException.class);
   }
 }

@@ -1,7 +1,6 @@
 package io.replistore.core.internal.engine;
 
 import io.replistore.api.cluster.TimingListener.Operation;
-import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.kv.ReadConsistency;
 import io.replistore.api.kv.TxnOptions;
 import io.replistore.api.kv.TxnRequest;
@@ -36,7 +35,7 @@ final class TxnCommitter {
 
   TxnResult commit(TxnRequest given, TxnOptions options) {
     Duration timeout = options.timeout().orElse(defaultTimeout);
-    if (needsCluster(given)) {
+    if (requests.validator().needsCluster(given, store)) {
       BlockingCalls.forRead(reader.whenReady(ReadConsistency.LINEARIZABLE, timeout), timeout);
     }
     TxnRequest request = requests.validator().checkTxn(given, store);
@@ -55,26 +54,13 @@ final class TxnCommitter {
 
   CompletableFuture<TxnResult> commitAsync(
       TxnRequest given, TxnOptions options, Callbacks callbacks) {
-    if (!needsCluster(given)) {
+    if (!requests.validator().needsCluster(given, store)) {
       return checkAndSend(given, options, callbacks);
     }
     Duration timeout = options.timeout().orElse(defaultTimeout);
     return callbacks
         .after(() -> reader.whenReady(ReadConsistency.LINEARIZABLE, timeout), _ -> given)
         .thenCompose(request -> checkAndSend(request, options, callbacks));
-  }
-
-  /** A new member must catch up before it can tell whether another's guard is of its cluster. */
-  private boolean needsCluster(TxnRequest request) {
-    if (store.history() != 0) {
-      return false;
-    }
-    try {
-      requests.validator().checkTxn(request, store);
-      return false;
-    } catch (InvalidArgumentException _) {
-      return true;
-    }
   }
 
   private CompletableFuture<TxnResult> checkAndSend(

@@ -17,6 +17,7 @@ import io.replistore.core.internal.frontend.scope.BoundParts;
 import io.replistore.core.internal.recipes.runtime.Origin.Bound;
 import io.replistore.core.internal.recipes.runtime.StoreIdentity;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -98,10 +99,27 @@ public final class RequestValidator {
    * {@code store}: one without {@link BoundParts}.
    */
   public TxnRequest checkTxn(TxnRequest request, StoreIdentity store) {
+    return checkAndResolve(request, new BoundParts(store::isSameStore));
+  }
+
+  /**
+   * Whether {@code store} must learn its cluster before {@link #checkTxn} can judge a guard or
+   * operation from another member or client. Throws if the request is invalid in any cluster.
+   */
+  public boolean needsCluster(TxnRequest request, StoreIdentity store) {
+    if (store.history() != 0) {
+      return false;
+    }
+    List<StoreIdentity> origins = new ArrayList<>();
+    checkAndResolve(request, new BoundParts(origins::add)); // accepts every origin
+    return !origins.stream().allMatch(store::isSameStore);
+  }
+
+  private TxnRequest checkAndResolve(TxnRequest request, BoundParts parts) {
     TxnWalk walk = new TxnWalk();
     walk.add(request, 1, limits.txnOpsMax());
     if (walk.hasBoundParts) {
-      return checkTxn(new BoundParts(store).resolve(request), store);
+      return checkAndResolve(parts.resolve(request), parts);
     }
     TxnFootprint.check(request);
     return request;

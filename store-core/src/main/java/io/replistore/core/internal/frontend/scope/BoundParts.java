@@ -7,12 +7,15 @@ import io.replistore.api.kv.TxnRequest;
 import io.replistore.core.internal.recipes.runtime.Origin;
 import io.replistore.core.internal.recipes.runtime.Origin.Bound;
 import io.replistore.core.internal.recipes.runtime.StoreIdentity;
+import java.util.function.Predicate;
 
 /**
  * Replaces the guards and operations that are bound to an {@link Origin} with ordinary ones for the
- * whole keys of {@code store}, so that neither the log nor a server sees a difference.
+ * whole keys of the store, so that neither the log nor a server sees a difference.
+ *
+ * @param isSameStore whether a part's origin is the store that gets the request
  */
-public record BoundParts(StoreIdentity store) {
+public record BoundParts(Predicate<StoreIdentity> isSameStore) {
   /** Throws {@link InvalidArgumentException} unless a recipe of the store has made each part. */
   public TxnRequest resolve(TxnRequest request) {
     return new TxnRequest(
@@ -41,7 +44,7 @@ public record BoundParts(StoreIdentity store) {
 
   private NamespacedRequests scopeOf(Bound bound) {
     Origin origin = bound.origin();
-    if (!store.isSameStore(origin.store())) {
+    if (!isSameStore.test(origin.store())) {
       throw new InvalidArgumentException(
           bound.op() == null ? "guard" : "operation",
           bound.toString(),

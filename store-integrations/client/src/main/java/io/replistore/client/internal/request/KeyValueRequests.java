@@ -4,7 +4,6 @@ import io.replistore.api.Bytes;
 import io.replistore.api.Result;
 import io.replistore.api.Revision;
 import io.replistore.api.StoreLimits;
-import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.internal.ExtensionNames;
 import io.replistore.api.kv.CompactResult;
 import io.replistore.api.kv.DeleteResult;
@@ -154,18 +153,12 @@ public final class KeyValueRequests {
 
   public CompletableFuture<TxnResult> txn(
       TxnRequest request, ReadConsistency consistency, Deadline deadline) {
-    boolean knowsCluster = position.clusterId() != 0;
-    try {
+    if (!validator.needsCluster(request, position)) {
       return checkedTxn(validator.checkTxn(request, position), consistency, deadline);
-    } catch (InvalidArgumentException e) {
-      if (knowsCluster) {
-        throw e;
-      }
-      // Only a response tells whether the guard of another client or member is of this cluster.
-      return send(TxnRequest.when(), Kind.SERIALIZABLE, Map.of(), deadline)
-          .thenCompose(
-              _ -> checkedTxn(validator.checkTxn(request, position), consistency, deadline));
     }
+    // Only a response tells whether the guard of another client or member is of this cluster.
+    return send(TxnRequest.when(), Kind.SERIALIZABLE, Map.of(), deadline)
+        .thenCompose(_ -> checkedTxn(validator.checkTxn(request, position), consistency, deadline));
   }
 
   private CompletableFuture<TxnResult> checkedTxn(
