@@ -94,6 +94,24 @@ class ArchitectureTest {
   }
 
   @Test
+  void jraftAdapter_importsOnlyDownwards() {
+    List<String> parts =
+        Stream.of("", ".election", ".commit", ".read", ".node")
+            .map(name -> INTERNAL + ".io.jraft" + name)
+            .toList();
+    for (int i = 1; i < parts.size(); i++) {
+      ARCHITECTURE.check(
+          noClasses()
+              .that()
+              .resideInAnyPackage(parts.subList(0, i).toArray(String[]::new))
+              .should()
+              .dependOnClassesThat()
+              .resideInAPackage(parts.get(i)),
+          Violation.dependency(parts.get(i - 1), parts.get(i)));
+    }
+  }
+
+  @Test
   void packages_importOnlyAllowedPackages() {
     LayeredArchitecture packages =
         Architectures.layeredArchitecture().consideringOnlyDependenciesInLayers();
@@ -260,6 +278,10 @@ class ArchitectureTest {
         "alipay..",
         "alipay.sofa.jraft.Node",
         "io.jraft",
+        "io.jraft.election",
+        "io.jraft.commit",
+        "io.jraft.read",
+        "io.jraft.node",
         "io.jraft.timer",
         "io.disk",
         "io.memory",
@@ -268,7 +290,12 @@ class ArchitectureTest {
         "data.snapshot",
         "common.identity");
     knownTo(
-        "protobuf..", "protobuf.Message", "io.jraft", "io.rpc", "data.snapshot", "common.identity");
+        "protobuf..",
+        "protobuf.Message",
+        "io.jraft..",
+        "io.rpc",
+        "data.snapshot",
+        "common.identity");
     knownTo("netty..", "netty.buffer.ByteBuf", "io.transport.tcp");
     knownTo("caucho..", "caucho.hessian.io.Hessian2Output", "common.wire");
   }

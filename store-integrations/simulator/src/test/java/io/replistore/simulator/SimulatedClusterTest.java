@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.error.StoreException;
 import io.replistore.core.NeedsProcesses;
-import io.replistore.raft.internal.io.jraft.InlineAppend;
+import io.replistore.raft.internal.io.jraft.node.InlineAppend;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executors;

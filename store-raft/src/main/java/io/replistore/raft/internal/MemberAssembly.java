@@ -45,7 +45,7 @@ import io.replistore.raft.internal.io.MemberEnvironment;
 import io.replistore.raft.internal.io.jraft.CommitMarks;
 import io.replistore.raft.internal.io.jraft.Divergence;
 import io.replistore.raft.internal.io.jraft.MemberDisk;
-import io.replistore.raft.internal.io.jraft.MemberNode;
+import io.replistore.raft.internal.io.jraft.node.MemberNode;
 import io.replistore.raft.internal.io.jraft.timer.AdaptiveElectionTimeout;
 import io.replistore.raft.internal.io.rpc.MemberConnections;
 import io.replistore.raft.internal.io.rpc.PeerService;

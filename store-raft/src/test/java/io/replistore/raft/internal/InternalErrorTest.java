@@ -13,7 +13,7 @@ import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.common.context.PauseGate;
 import io.replistore.raft.internal.data.snapshot.SnapshotCounts;
 import io.replistore.raft.internal.io.MemberEnvironment;
-import io.replistore.raft.internal.io.jraft.JRaftNode;
+import io.replistore.raft.internal.io.jraft.node.JRaftNode;
 import io.replistore.raft.internal.io.transport.inprocess.InProcessNetwork;
 import java.nio.file.Path;
 import java.time.Duration;

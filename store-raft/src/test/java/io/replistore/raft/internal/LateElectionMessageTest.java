@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.common.context.PauseGate;
 import io.replistore.raft.internal.io.MemberEnvironment;
-import io.replistore.raft.internal.io.jraft.GuardedNode;
+import io.replistore.raft.internal.io.jraft.node.GuardedNode;
 import io.replistore.raft.internal.io.memory.MemoryDisk;
 import io.replistore.raft.internal.io.transport.inprocess.InProcessNetwork;
 import io.replistore.raft.shaded.alipay.sofa.jraft.Status;

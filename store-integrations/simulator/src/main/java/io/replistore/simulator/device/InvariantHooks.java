@@ -9,7 +9,7 @@ import io.replistore.api.error.MemberRemovedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.internal.store.members.MemberChange;
 import io.replistore.core.internal.store.members.MemberTable;
-import io.replistore.raft.internal.io.jraft.GuardedNode;
+import io.replistore.raft.internal.io.jraft.node.GuardedNode;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogEntry;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
@@ -145,7 +145,7 @@ public final class InvariantHooks {
     return count;
   }
 
-  @Hook(value = BEFORE, type = "io.replistore.raft.internal.io.jraft.GuardedNode")
+  @Hook(value = BEFORE, type = "io.replistore.raft.internal.io.jraft.commit.CommittingNode")
   public static void handleAppendEntriesRequest(
       Object node, AppendEntriesRequest request, Object closure) {
     Member member = member();

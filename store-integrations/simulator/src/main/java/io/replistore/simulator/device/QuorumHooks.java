@@ -3,7 +3,7 @@ package io.replistore.simulator.device;
 import static io.replistore.simulator.runtime.Hook.Kind.AFTER;
 import static io.replistore.simulator.runtime.Hook.Kind.BEFORE;
 
-import io.replistore.raft.internal.io.jraft.GuardedNode;
+import io.replistore.raft.internal.io.jraft.node.GuardedNode;
 import io.replistore.raft.shaded.alipay.sofa.jraft.conf.ConfigurationEntry;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogEntry;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogId;

@@ -83,7 +83,7 @@ public final class StoreHooks {
   }
 
   /** A killed member never leaves this static list, which would keep its whole run on the heap. */
-  @Hook(value = BEFORE, type = "io.replistore.raft.internal.io.jraft.SharedExecutor")
+  @Hook(value = BEFORE, type = "io.replistore.raft.internal.io.jraft.node.SharedExecutor")
   public static void add(Object executor, ThreadFailures member) {
     if (Task.current() != null) {
       World.current().atEnd(() -> forget(executor, member));

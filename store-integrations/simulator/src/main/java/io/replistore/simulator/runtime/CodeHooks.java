@@ -12,7 +12,7 @@ public final class CodeHooks {
   private static final String LOG_FORMATTER = "org.slf4j.helpers.MessageFormatter";
   private static final String LOG = "io.replistore.api.internal.Log";
   private static final String SHARED_EXECUTOR =
-      "io.replistore.raft.internal.io.jraft.SharedExecutor";
+      "io.replistore.raft.internal.io.jraft.node.SharedExecutor";
   private static final String POOLED_BUFFER =
       "io.replistore.raft.internal.common.wire.HessianWriter$Buffer";
 

@@ -1,8 +1,8 @@
 package io.replistore.raft.internal.control.health;
 
 import io.replistore.core.time.Ticker;
-import io.replistore.raft.internal.io.jraft.JRaftNode;
-import io.replistore.raft.internal.io.jraft.MemberNode;
+import io.replistore.raft.internal.io.jraft.node.JRaftNode;
+import io.replistore.raft.internal.io.jraft.node.MemberNode;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;

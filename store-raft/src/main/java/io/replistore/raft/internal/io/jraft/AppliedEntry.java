@@ -28,7 +28,7 @@ public record AppliedEntry(long index, long term) {
     }
   }
 
-  String describe() {
+  public String describe() {
     return "this member has applied index " + index + " with term " + term;
   }
 }

@@ -14,7 +14,7 @@ public final class Divergence extends Exception {
   }
 
   /** The failure that stops a member, given the {@code evidence}. */
-  static CorruptionException failure(String evidence) {
+  public static CorruptionException failure(String evidence) {
     String finding =
         "this member's history differs from the cluster's: "
             + evidence

@@ -34,7 +34,7 @@ public record NodeProgress(
   private static final long BUSY_MILLIS_MAX = 100;
 
   /** The components of {@code node}, which must have loaded its log and snapshot. */
-  static NodeProgress of(NodeImpl node) {
+  public static NodeProgress of(NodeImpl node) {
     return new NodeProgress(
         node.ballotBox(), node.fsmCaller(), node.logManager(), node.replicatorGroup());
   }
@@ -165,7 +165,7 @@ public record NodeProgress(
   }
 
   /** The last entry that is on the disk, in the log or in a snapshot. */
-  long writtenIndex() {
+  public long writtenIndex() {
     return log instanceof LogManagerImpl manager
         ? Math.max(manager.diskId().getIndex(), manager.lastSnapshotId().getIndex())
         : lastIndex();
@@ -180,14 +180,14 @@ public record NodeProgress(
   }
 
   /** Whether the pending entries take half of {@code bytesMax}, or half of the log's queue. */
-  boolean isFilling(long bytesMax) {
+  public boolean isFilling(long bytesMax) {
     return pendingBytes() > bytesMax / 2
         || (log instanceof LogManagerImpl manager
             && manager.disruptor().getRingBuffer().remainingCapacity()
                 < manager.disruptor().getBufferSize() / 2);
   }
 
-  boolean hasLogFailed() {
+  public boolean hasLogFailed() {
     return log instanceof LogManagerImpl manager && manager.hasError();
   }
 
@@ -225,7 +225,7 @@ public record NodeProgress(
    * Whether the follower {@code peer} has not yet been sent entries that the next snapshot would
    * truncate. Never blocks.
    */
-  boolean isLogNeededBy(PeerId peer) {
+  public boolean isLogNeededBy(PeerId peer) {
     ThreadId replicator = replicators.getReplicator(peer);
     long cut = log instanceof LogManagerImpl manager ? manager.lastSnapshotId().getIndex() : 0;
     // Truncation goes up to the last snapshot, and sending an entry requires its predecessor.
@@ -233,7 +233,7 @@ public record NodeProgress(
   }
 
   /** Whether the log no longer has the entry that precedes the next entry for {@code peer}. */
-  boolean needsSnapshot(PeerId peer) {
+  public boolean needsSnapshot(PeerId peer) {
     ThreadId replicator = replicators.getReplicator(peer);
     return replicator != null
         && Replicator.getNextIndexUnsafe(replicator) <= log.getFirstLogIndex();
@@ -244,20 +244,20 @@ public record NodeProgress(
    *
    * @param silenceMillisMax the maximum age of its last response
    */
-  boolean isResponding(PeerId peer, long silenceMillisMax) {
+  public boolean isResponding(PeerId peer, long silenceMillisMax) {
     ThreadId replicator = replicators.getReplicator(peer);
     return replicator != null
         && Utils.monotonicMs() - Replicator.getLastRpcSendTimestamp(replicator) <= silenceMillisMax;
   }
 
   /** Whether the follower {@code peer} has confirmed that its log continues with this leader's. */
-  boolean hasMatched(PeerId peer) {
+  public boolean hasMatched(PeerId peer) {
     ThreadId replicator = replicators.getReplicator(peer);
     return replicator != null && Replicator.of(replicator).hasSucceeded();
   }
 
   /** The last entry that the follower {@code peer} has acknowledged; 0 if unknown. Never blocks. */
-  long acknowledgedIndex(PeerId peer) {
+  public long acknowledgedIndex(PeerId peer) {
     ThreadId replicator = replicators.getReplicator(peer);
     boolean isKnown = replicator != null && Replicator.of(replicator).hasSucceeded();
     return isKnown ? Math.max(0, Replicator.getNextIndexUnsafe(replicator) - 1) : 0;
@@ -268,7 +268,7 @@ public record NodeProgress(
    * sending to the follower and, unless this is a heartbeat response, the follower has been sent
    * all entries and the apply queue has space for what the response commits.
    */
-  boolean isFree(PeerId peer, boolean isHeartbeat) {
+  public boolean isFree(PeerId peer, boolean isHeartbeat) {
     ThreadId replicator = replicators.getReplicator(peer);
     return replicator != null
         && !replicator.isLocked()
@@ -281,7 +281,7 @@ public record NodeProgress(
    * reading old entries from a stalled disk cannot, and any thread that needs the replicator stalls
    * too, and holds the node's lock while stopping the replicator or transferring leadership.
    */
-  boolean canLockReplicator(PeerId peer) {
+  public boolean canLockReplicator(PeerId peer) {
     ThreadId replicator = replicators.getReplicator(peer);
     try {
       if (replicator != null
@@ -299,7 +299,7 @@ public record NodeProgress(
    * How many entries of this leader's log {@code peer} has not acknowledged. Never waits for a
    * thread that is sending entries to that peer.
    */
-  long entriesMissingAt(PeerId peer) {
+  public long entriesMissingAt(PeerId peer) {
     long acknowledged = acknowledgedIndex(peer);
     return Math.max(0, log.getLastLogIndex() - acknowledged);
   }

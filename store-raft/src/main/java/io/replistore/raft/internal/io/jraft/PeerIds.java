@@ -33,7 +33,7 @@ public final class PeerIds {
     return MemberId.of(endpoint.getIp());
   }
 
-  static Incarnation incarnationAt(PeerId peer) {
+  public static Incarnation incarnationAt(PeerId peer) {
     return new Incarnation(memberAt(peer), peer.getPort());
   }
 
@@ -41,7 +41,7 @@ public final class PeerIds {
    * The first Raft configuration, if there is none on disk; without members if this one joins a
    * cluster.
    */
-  static Configuration initial(Members members) {
+  public static Configuration initial(Members members) {
     return new Configuration(
         members.founders().stream().map(founder -> of(founder.present())).toList());
   }

@@ -1,16 +1,13 @@
 /**
- * The Raft node and the code that runs the node safely. Most code that depends on jraft is here.
+ * The adapter for jraft. This package has what a Raft node needs from its member's disk, and the
+ * node's progress. Each of these subpackages imports only those before it:
  *
- * <ul>
- *   <li>{@link JRaftPort} takes proposals and ReadIndex requests from the write and read paths.
- *   <li>{@link JRaftNode} starts and stops the node.
- *   <li>{@link GuardedNode} is jraft's node, with stricter rules for appends, transfers and reads.
- *   <li>{@code ReadIndex} confirms the leader, and waits until this member has applied the read
- *       index.
- * </ul>
- *
- * <p><b>Invariant.</b> A proposal is reported as not proposed only if the node has never given the
- * proposal a log index. Any other failure leaves the outcome unknown.
+ * <ol>
+ *   <li>{@code election} decides when a member votes or campaigns.
+ *   <li>{@code commit} admits appends and commits entries.
+ *   <li>{@code read} confirms the leader for linearizable reads.
+ *   <li>{@code node} assembles, starts and stops the node.
+ * </ol>
  */
 @NullMarked
 package io.replistore.raft.internal.io.jraft;

@@ -11,7 +11,7 @@ import io.replistore.raft.internal.common.wire.HealthCodec;
 import io.replistore.raft.internal.common.wire.MessageHeader;
 import io.replistore.raft.internal.common.wire.PeerCall;
 import io.replistore.raft.internal.common.wire.RpcCodec;
-import io.replistore.raft.internal.io.jraft.InlineAppend;
+import io.replistore.raft.internal.io.jraft.node.InlineAppend;
 import io.replistore.raft.internal.io.transport.call.CallFailedException;
 import io.replistore.raft.internal.io.transport.call.CallListener;
 import io.replistore.raft.internal.io.transport.call.CallRejection;

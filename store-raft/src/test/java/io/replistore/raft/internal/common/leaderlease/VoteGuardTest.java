@@ -8,7 +8,7 @@ import io.replistore.core.time.ManualTicker;
 import io.replistore.raft.internal.common.context.FakePort;
 import io.replistore.raft.internal.common.context.LeaderTracker;
 import io.replistore.raft.internal.common.context.Members;
-import io.replistore.raft.internal.io.jraft.GuardedNode;
+import io.replistore.raft.internal.io.jraft.node.GuardedNode;
 import io.replistore.raft.internal.io.jraft.timer.AdaptiveElectionTimeout;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.PeerId;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;

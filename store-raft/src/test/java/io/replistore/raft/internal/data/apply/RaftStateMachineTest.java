@@ -24,7 +24,7 @@ import io.replistore.raft.internal.common.wire.CommandCodec;
 import io.replistore.raft.internal.data.snapshot.SnapshotCounts;
 import io.replistore.raft.internal.data.snapshot.SnapshotReads;
 import io.replistore.raft.internal.io.jraft.Divergence;
-import io.replistore.raft.internal.io.jraft.JRaftPort;
+import io.replistore.raft.internal.io.jraft.node.JRaftPort;
 import io.replistore.raft.shaded.alipay.sofa.jraft.Closure;
 import io.replistore.raft.shaded.alipay.sofa.jraft.Iterator;
 import io.replistore.raft.shaded.alipay.sofa.jraft.Status;

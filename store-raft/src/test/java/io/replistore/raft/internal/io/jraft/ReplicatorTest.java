@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.replistore.core.internal.recipes.Proxies;
+import io.replistore.raft.internal.io.jraft.node.GuardedNode;
 import io.replistore.raft.shaded.alipay.sofa.jraft.Status;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.BallotBox;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.NodeImpl;

@@ -6,7 +6,7 @@ import io.replistore.raft.internal.common.wire.ClusterId;
 import io.replistore.raft.internal.common.wire.MessageHeader;
 import io.replistore.raft.internal.common.wire.PeerCall;
 import io.replistore.raft.internal.common.wire.RpcCodec;
-import io.replistore.raft.internal.io.jraft.InlineAppend;
+import io.replistore.raft.internal.io.jraft.node.InlineAppend;
 import java.util.List;
 import java.util.concurrent.Executor;
 import org.junit.jupiter.api.Test;

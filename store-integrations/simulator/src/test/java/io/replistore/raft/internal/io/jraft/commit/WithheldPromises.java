@@ -1,0 +1,39 @@
+package io.replistore.raft.internal.io.jraft.commit;
+
+import io.replistore.raft.internal.io.jraft.NodeProgress;
+import io.replistore.raft.internal.io.jraft.node.GuardedNode;
+import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogId;
+import io.replistore.raft.shaded.alipay.sofa.jraft.entity.PeerId;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Keeps a leader's promises from the network, which cannot lose or reorder a single message. */
+public final class WithheldPromises {
+  private final List<LogId> entries = new ArrayList<>();
+
+  public WithheldPromises(GuardedNode leader) {
+    leader
+        .promises()
+        .sendTo(
+            new Promises.Followers() {
+              @Override
+              public long acknowledgedIndex(PeerId follower) {
+                return NodeProgress.of(leader).acknowledgedIndex(follower);
+              }
+
+              @Override
+              public void promise(PeerId follower, LogId entry) {
+                entries.add(entry);
+              }
+            });
+  }
+
+  public boolean isEmpty() {
+    return entries.isEmpty();
+  }
+
+  public void deliverTo(GuardedNode follower) {
+    List.copyOf(entries).forEach(follower.heldPromise()::onPromise);
+    follower.received().commitEarly(follower.heldPromise().use());
+  }
+}

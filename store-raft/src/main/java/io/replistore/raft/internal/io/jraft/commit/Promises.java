@@ -1,0 +1,123 @@
+package io.replistore.raft.internal.io.jraft.commit;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.replistore.api.cluster.MemberId;
+import io.replistore.raft.internal.io.jraft.PeerIds;
+import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogId;
+import io.replistore.raft.shaded.alipay.sofa.jraft.entity.PeerId;
+import io.replistore.raft.shaded.protobuf.Message;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The leader's side of an {@link EarlyCommit}: holds each promise until the leader has synced its
+ * entry, and then remembers the promise for reads until it is committed or declined. Thread-safe.
+ */
+public final class Promises {
+  /** The members whose last response to a heartbeat has offered to take promises. */
+  private final Set<MemberId> takers = ConcurrentHashMap.newKeySet();
+
+  @GuardedBy("this")
+  private final Deque<Promise> unsynced = new ArrayDeque<>();
+
+  /** In the order of the log. Committed ones are removed when the next one is sent. */
+  @GuardedBy("this")
+  private final Deque<Promise> sent = new ArrayDeque<>();
+
+  /** The last entry of {@link #sent}, for readers that take no lock. */
+  private volatile LogId newest = new LogId();
+
+  private volatile @Nullable Followers followers;
+
+  private record Promise(LogId entry, PeerId follower) {}
+
+  /** The leader's connections. No call blocks. */
+  public interface Followers {
+    long acknowledgedIndex(PeerId follower);
+
+    void promise(PeerId follower, LogId entry);
+  }
+
+  Promises() {}
+
+  public void sendTo(Followers connected) {
+    followers = connected;
+  }
+
+  /** Called with each response to a heartbeat of this leader. */
+  public void onHeartbeatResponse(MemberId from, Message response) {
+    if (PromiseTag.isOn(response)) {
+      takers.add(from);
+    } else {
+      takers.remove(from);
+      PromiseTag.declinedIn(response).ifPresent(declined -> onDeclined(from, declined));
+    }
+  }
+
+  private synchronized void onDeclined(MemberId from, HeldPromise.Declined declined) {
+    sent.removeIf(promise ->
+        declined.covers(promise.entry()) && PeerIds.memberAt(promise.follower()).equals(from));
+    newest = sent.isEmpty() ? new LogId() : sent.getLast().entry();
+  }
+
+  /** The leader is appending {@code entry}, which the rule lets it promise to {@code voters}. */
+  synchronized void onAppend(LogId entry, List<PeerId> voters) {
+    voters.forEach(voter -> unsynced.add(new Promise(entry, voter)));
+  }
+
+  /** The leader has synced its log up to {@code index}. */
+  void onSynced(long index, long committedIndex) {
+    Followers connected = followers;
+    if (connected != null) {
+      for (Promise due : takeDue(index, committedIndex, connected)) {
+        connected.promise(due.follower(), due.entry());
+      }
+    }
+  }
+
+  /** Reads must cover a promise before any follower can have it. */
+  private synchronized List<Promise> takeDue(
+      long syncedIndex, long committedIndex, Followers connected) {
+    List<Promise> due = new ArrayList<>();
+    while (!unsynced.isEmpty() && unsynced.getFirst().entry().getIndex() <= syncedIndex) {
+      Promise promise = unsynced.removeFirst();
+      // A follower that is down or far behind could neither use the promise nor decline it.
+      if (takers.contains(PeerIds.memberAt(promise.follower()))
+          && connected.acknowledgedIndex(promise.follower()) >= committedIndex - 1) {
+        due.add(promise);
+      }
+    }
+    if (!due.isEmpty()) {
+      sent.removeIf(promise -> promise.entry().getIndex() <= committedIndex);
+      sent.addAll(due);
+      newest = sent.getLast().entry();
+    }
+    return due;
+  }
+
+  /**
+   * The next leader may put other entries at these indexes. The promises that were sent still bind
+   * a read that this leader is serving.
+   */
+  public synchronized void onStepDown() {
+    unsynced.clear();
+  }
+
+  /**
+   * The newest index that a follower may have committed by a promise of {@code term}; 0 if none.
+   */
+  public long newestIndex(long term) {
+    LogId entry = newest;
+    return entry.getTerm() == term ? entry.getIndex() : 0;
+  }
+
+  /** Whether {@code follower} has a promise for {@code entry}. */
+  public synchronized boolean wasSent(LogId entry, PeerId follower) {
+    return sent.contains(new Promise(entry, follower));
+  }
+}

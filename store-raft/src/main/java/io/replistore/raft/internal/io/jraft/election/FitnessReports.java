@@ -1,0 +1,116 @@
+package io.replistore.raft.internal.io.jraft.election;
+
+import io.replistore.api.cluster.MemberId;
+import io.replistore.raft.internal.io.jraft.fitness.LeaderFitness;
+import io.replistore.raft.internal.io.jraft.timer.AdaptiveElectionTimeout;
+import io.replistore.raft.shaded.protobuf.ByteString;
+import io.replistore.raft.shaded.protobuf.Message;
+import io.replistore.raft.shaded.protobuf.UnknownFieldSet;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+
+/**
+ * What followers add to their responses to heartbeats: their {@link LeaderFitness}, and the
+ * <em>stranded</em> voters, which keep asking them for pre-votes because the leader does not reach
+ * those voters. Both are unknown protobuf fields, which older releases ignore. A response without
+ * them means no delay and no such voter. Any thread.
+ */
+public final class FitnessReports {
+  /** Follows the field of the cluster ID. */
+  private static final int DELAY_FIELD = 1_001;
+
+  private static final int STRANDED_FIELD = 1_003;
+
+  /** How long after its election timeout an unfit member campaigns, in heartbeat intervals. */
+  private static final int LATE_CAMPAIGN_HEARTBEATS = 3 * AdaptiveElectionTimeout.HEARTBEATS;
+
+  private final AdaptiveElectionTimeout electionTimeout;
+  private final Map<MemberId, Long> delays = new ConcurrentHashMap<>();
+
+  /**
+   * When each voter last asked this member for a pre-vote, or was reported to have asked a
+   * follower.
+   */
+  private final Map<MemberId, Long> strandedNanos = new ConcurrentHashMap<>();
+
+  private volatile LongSupplier ownDelayNanos = () -> 0;
+
+  /** When this member last exchanged a heartbeat, as a follower or as the leader. */
+  private volatile long heartbeatNanos;
+
+  public FitnessReports(AdaptiveElectionTimeout electionTimeout) {
+    this.electionTimeout = electionTimeout;
+    heartbeatNanos = electionTimeout.now();
+  }
+
+  /** Reports {@code delayNanos} to the leader, and campaigns late while that delay is long. */
+  public void reportOwn(LongSupplier delayNanos) {
+    ownDelayNanos = delayNanos;
+  }
+
+  /** An unfit member campaigns only after the others have had their chance. */
+  boolean leavesTheElectionToOthers() {
+    Duration wait =
+        electionTimeout
+            .heartbeatInterval()
+            .multipliedBy(LATE_CAMPAIGN_HEARTBEATS)
+            .plus(electionTimeout.timeout());
+    return ownDelayNanos.getAsLong() >= LeaderFitness.DOUBTFUL_NANOS
+        && electionTimeout.now() - heartbeatNanos < wait.toNanos();
+  }
+
+  void onPreVoteRequest(MemberId candidate) {
+    strandedNanos.put(candidate, electionTimeout.now());
+  }
+
+  /**
+   * Whether {@code voter} runs without a leader, and reaches this member or one of its followers.
+   */
+  public boolean isStranded(MemberId voter) {
+    Long nanos = strandedNanos.get(voter);
+    // A voter without a leader asks once per timeout and its jitter.
+    return nanos != null && electionTimeout.now() - nanos < 2 * electionTimeout.timeout().toNanos();
+  }
+
+  /** Adds this member's report to its response to a heartbeat. */
+  public Message addOwn(Message response) {
+    heartbeatNanos = electionTimeout.now();
+    long delayNanos = ownDelayNanos.getAsLong();
+    if (delayNanos == 0 && strandedNanos.isEmpty()) {
+      return response;
+    }
+    strandedNanos.keySet().removeIf(voter -> !isStranded(voter));
+    UnknownFieldSet.Field.Builder stranded = UnknownFieldSet.Field.newBuilder();
+    strandedNanos
+        .keySet()
+        .forEach(voter -> stranded.addLengthDelimited(ByteString.copyFromUtf8(voter.name())));
+    UnknownFieldSet fields =
+        UnknownFieldSet.newBuilder()
+            .addField(DELAY_FIELD, UnknownFieldSet.Field.newBuilder().addVarint(delayNanos).build())
+            .addField(STRANDED_FIELD, stranded.build())
+            .build();
+    return response.toBuilder().setUnknownFields(fields).build();
+  }
+
+  /** Called with each response to a heartbeat of this leader, before the node handles it. */
+  public void onResponse(MemberId member, Message response) {
+    heartbeatNanos = electionTimeout.now();
+    UnknownFieldSet fields = response.getUnknownFields();
+    List<Long> found = fields.getField(DELAY_FIELD).getVarintList();
+    if (found.isEmpty()) {
+      delays.remove(member);
+    } else {
+      delays.put(member, Math.max(0, found.getFirst()));
+    }
+    for (ByteString name : fields.getField(STRANDED_FIELD).getLengthDelimitedList()) {
+      onPreVoteRequest(MemberId.of(name.toStringUtf8()));
+    }
+  }
+
+  public long nanosOf(MemberId member) {
+    return delays.getOrDefault(member, 0L);
+  }
+}

@@ -1,0 +1,474 @@
+package io.replistore.raft.internal.io.jraft.node;
+
+import io.replistore.api.cluster.MemberId;
+import io.replistore.api.cluster.Role;
+import io.replistore.api.error.CorruptionException;
+import io.replistore.api.error.StorageException;
+import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
+import io.replistore.core.internal.common.threads.DaemonThreads;
+import io.replistore.core.internal.common.time.Deadline;
+import io.replistore.raft.RaftStoreConfig;
+import io.replistore.raft.internal.common.context.MemberContext;
+import io.replistore.raft.internal.common.context.Members;
+import io.replistore.raft.internal.common.context.PauseGate;
+import io.replistore.raft.internal.common.wire.CommitPoint;
+import io.replistore.raft.internal.io.jraft.MemberDisk;
+import io.replistore.raft.internal.io.jraft.NodeProgress;
+import io.replistore.raft.internal.io.jraft.PeerIds;
+import io.replistore.raft.internal.io.jraft.commit.PromiseTag;
+import io.replistore.raft.internal.io.jraft.commit.Promises;
+import io.replistore.raft.internal.io.jraft.election.CrashFailover;
+import io.replistore.raft.internal.io.jraft.fitness.Successor;
+import io.replistore.raft.internal.io.jraft.read.ReadIndex;
+import io.replistore.raft.internal.io.jraft.timer.RaftTimers;
+import io.replistore.raft.shaded.alipay.sofa.jraft.StateMachine;
+import io.replistore.raft.shaded.alipay.sofa.jraft.core.State;
+import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogId;
+import io.replistore.raft.shaded.alipay.sofa.jraft.entity.PeerId;
+import io.replistore.raft.shaded.alipay.sofa.jraft.entity.Task;
+import io.replistore.raft.shaded.alipay.sofa.jraft.error.LogEntryCorruptedException;
+import io.replistore.raft.shaded.alipay.sofa.jraft.option.NodeOptions;
+import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RaftServerService;
+import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcClient;
+import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
+import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
+import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexResponse;
+import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.impl.AbstractClientService;
+import io.replistore.raft.shaded.alipay.sofa.jraft.util.RpcFactoryHelper;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** A member's Raft node, from startup to complete shutdown. */
+public final class JRaftNode implements AutoCloseable {
+  private static final Log log = Slf4jLog.of(JRaftNode.class);
+  private static final long CALLBACK_IDLE_SECONDS = 10;
+  private static final long JOIN_SECONDS_MAX = 30;
+
+  private final GuardedNode node;
+  private final NodeInbox inbox;
+  private final Members members;
+  private final List<ExecutorService> appendExecutors;
+  private final Heartbeats heartbeats;
+  private final RaftTimers timers;
+  private final CrashFailover crashFailover;
+  private final BiConsumer<MemberId, AppendEntriesRequest> notices;
+  private volatile @Nullable NodeProgress progress;
+
+  /** Whether the shutdown has worked off all queued writes and truncations of the log. */
+  private volatile boolean isDrained;
+
+  /**
+   * A node's dependencies.
+   *
+   * @param disk stores its log, term, vote and snapshots
+   * @param gate pauses its timers and state machine calls
+   * @param client sends requests to other members
+   * @param notices sends requests that need no response
+   * @param onLoaded called when the node has loaded its log and snapshot, before participating in
+   *     Raft
+   * @param logListener notified of log events, on any thread
+   */
+  public record Environment(
+      MemberDisk disk,
+      PauseGate gate,
+      RpcClient client,
+      BiConsumer<MemberId, AppendEntriesRequest> notices,
+      Consumer<NodeProgress> onLoaded,
+      MemberDisk.LogListener logListener) {}
+
+  private JRaftNode(GuardedNode node, Members members, Environment around) {
+    this.node = node;
+    this.inbox = new NodeInbox(node);
+    this.members = members;
+    this.notices = around.notices;
+    String prefix = "replistore-" + members.self() + "-";
+    // Each member's responses stay on one of them, so a stalled replicator cannot occupy both.
+    appendExecutors =
+        List.of(DaemonThreads.pool(prefix + "append", 1), DaemonThreads.pool(prefix + "append", 1));
+    heartbeats = new Heartbeats(node, members);
+    timers = new RaftTimers(prefix, around.gate, heartbeats);
+    crashFailover = new CrashFailover(node, members, timers);
+    node.promises().sendTo(new PromisedFollowers());
+  }
+
+  /**
+   * Starts a node. Other members must already be able to connect to this one.
+   *
+   * @param appliedIndex the last log entry whose effects are in the data of this member
+   * @param node what to start
+   * @throws CorruptionException if what is on disk is damaged
+   * @throws StorageException if the disk cannot be read or written
+   */
+  public static JRaftNode start(
+      MemberContext context,
+      StateMachine machine,
+      long appliedIndex,
+      GuardedNode node,
+      Environment around) {
+    RaftStoreConfig config = context.config();
+    Members members = context.members();
+    node.setVoter(members.isVoter());
+    JRaftNode started = new JRaftNode(node, members, around);
+    boolean isReady = false;
+    try {
+      SharedExecutor.of(members.cluster()).add(node.failures());
+      StateMachine gated = new GatedStateMachine(machine, around.gate);
+      NodeOptions options =
+          JRaftOptions.of(config, members, around.disk.raftPaths(), gated, started.appendExecutors);
+      options.setServiceFactory(
+          around.disk.raftStorages(members.isOnlyVoter(), appliedIndex, around.logListener));
+      if (!RpcFactoryHelper.withClient(
+          () -> clientFor(node, around), () -> started.timers.use(() -> node.init(options)))) {
+        throw notStarted(config, null);
+      }
+      started.progress = NodeProgress.of(node);
+      node.startLearnerElectionTimer();
+      endIdleCallbackThreads(node);
+      isReady = true;
+      return started;
+    } catch (StoreException e) {
+      throw e;
+    } catch (RuntimeException e) {
+      throw notStarted(config, e);
+    } finally {
+      if (!isReady) {
+        started.close();
+      }
+    }
+  }
+
+  private static void endIdleCallbackThreads(GuardedNode node) {
+    if (node.getRpcService() instanceof AbstractClientService client) {
+      client.rpcExecutor().setKeepAliveTime(CALLBACK_IDLE_SECONDS, TimeUnit.SECONDS);
+      client.rpcExecutor().allowCoreThreadTimeOut(true);
+    }
+  }
+
+  private static StoreException notStarted(
+      RaftStoreConfig config, @Nullable RuntimeException cause) {
+    String what = "the Raft node cannot start from the data in " + config.dataDirectory();
+    // The storages throw what their own checks find, and jraft verifies the checksums of entries.
+    return cause instanceof LogEntryCorruptedException
+        ? new CorruptionException(what, cause)
+        : StoreException.unexpected(what, cause);
+  }
+
+  /**
+   * Called when {@code loaded} requests its client. Only at this point has the node read its disk
+   * while its resume position can still be set.
+   */
+  private static RpcClient clientFor(GuardedNode loaded, Environment around) {
+    FailStop.watch(loaded);
+    AppendTracker.install(loaded);
+    around.onLoaded.accept(NodeProgress.of(loaded));
+    return around.client;
+  }
+
+  public GuardedNode node() {
+    return node;
+  }
+
+  public CrashFailover crashFailover() {
+    return crashFailover;
+  }
+
+  /** Handles messages from other members. */
+  public RaftServerService service() {
+    return node;
+  }
+
+  /**
+   * Stops the node from participating because its member has failed; a leader steps down. Blocks on
+   * the node's lock, so must not be called on one of the node's threads.
+   */
+  public void fail() {
+    FailStop.stopNode(node, null);
+  }
+
+  /**
+   * The node's role while not leading. Only the member's life cycle reports {@link Role#STOPPED},
+   * because a failed node stops before the member knows the cause.
+   */
+  public Role idleRole() {
+    if (node.getNodeState() == State.STATE_CANDIDATE) {
+      return Role.CANDIDATE;
+    }
+    return members.isVoter() ? Role.FOLLOWER : Role.LEARNER;
+  }
+
+  /**
+   * Starts a leadership transfer to the best of the {@link #successors}; returns whether the
+   * transfer started.
+   */
+  public boolean transfer() {
+    return transferToAnyOf(members.voters());
+  }
+
+  /** Like {@link #transfer}, but only to one of {@code voters}. */
+  public boolean transferToAnyOf(List<MemberId> voters) {
+    return node.canLock()
+        && successors(voters).stream().map(Successor::id).anyMatch(this::transferLeadershipTo);
+  }
+
+  /** The {@code voters} that respond to this leader, best first. Never blocks. */
+  public List<Successor> successors(List<MemberId> voters) {
+    return voters.stream()
+        .filter(id -> !id.equals(members.self()) && isResponding(id))
+        .map(this::asSuccessor)
+        .sorted(Successor.BEST_FIRST)
+        .toList();
+  }
+
+  /** What this leader has last learned about {@code voter}. Never blocks. */
+  public Successor asSuccessor(MemberId voter) {
+    return new Successor(voter, node.fitness().nanosOf(voter), entriesMissingAt(voter));
+  }
+
+  /**
+   * Whether this node still leads after {@code duration} without a quorum. A node cannot step down
+   * while a thread that waits for the disk holds the node's lock. Never blocks.
+   */
+  public boolean leadsWithoutQuorumFor(Duration duration) {
+    List<MemberId> voters = members.voters();
+    int responding = 0;
+    for (MemberId id : voters) {
+      boolean responds =
+          id.equals(members.self()) || progress().isResponding(peerId(id), duration.toMillis());
+      responding += responds ? 1 : 0;
+    }
+    return responding <= voters.size() / 2 && node.leadingTerm() != 0;
+  }
+
+  /** Whether {@code id} has confirmed that its log continues with this leader's. */
+  public boolean hasMatched(MemberId id) {
+    return progress().hasMatched(peerId(id));
+  }
+
+  /** See {@link GuardedNode#startElectionAt}. */
+  public void startElectionAt(MemberId id) {
+    if (canLockReplicator(id)) {
+      node.startElectionAt(peerId(id));
+    }
+  }
+
+  public void onTable(RaftStoreConfig config) {
+    JRaftOptions.share(node.getRaftOptions(), config, members);
+    node.setVoter(members.isVoter());
+  }
+
+  /** Whether the node considers itself the leader. The state machine learns of changes later. */
+  public boolean isLeading() {
+    return node.isLeader(false);
+  }
+
+  /** See {@link NodeInbox#setInlineAppend}. */
+  public void setInlineAppend(Executor network) {
+    inbox.setInlineAppend(network);
+    heartbeats.sendOn(network);
+  }
+
+  /** See {@link NodeInbox#add}. */
+  void propose(Task task) {
+    inbox.add(task);
+  }
+
+  /** See {@link GuardedNode#handleInline}. */
+  public boolean handleInline(long term, Runnable handling) {
+    return node.handleInline(term, handling);
+  }
+
+  /**
+   * Whether {@code response} to this node's {@code request} can be handled without blocking:
+   * neither on the disk, to persist a new term or read old entries, nor on another thread that is
+   * sending to that member.
+   */
+  public boolean isQuick(MemberId from, Object request, Object response) {
+    return response instanceof ReadIndexResponse
+        || (response instanceof AppendEntriesResponse appended
+            && appended.getSuccess()
+            && appended.getTerm() <= node.currentTerm()
+            && progress().isFree(peerId(from), GuardedNode.isHeartbeat(request)));
+  }
+
+  PeerId peerId(MemberId id) {
+    return PeerIds.of(members, id);
+  }
+
+  /**
+   * Sends a heartbeat that names {@code entry} as the previous entry. jraft's own heartbeats name
+   * the last acknowledged entry, so a follower that is still syncing could not commit. The notice
+   * follows the entry on its connection, and a follower that lacks the entry ignores the notice.
+   */
+  void announceCommit(MemberId to, CommitPoint entry) {
+    PeerId peer = peerId(to);
+    boolean hasCommitted =
+        progress().acknowledgedIndex(peer) >= entry.index()
+            && node.promises().wasSent(new LogId(entry.index(), entry.term()), peer);
+    if (progress().hasMatched(peer) && !hasCommitted) {
+      notices.accept(
+          to, notice(peer, entry.index(), entry.term()).setCommittedIndex(entry.index()).build());
+    }
+  }
+
+  private final class PromisedFollowers implements Promises.Followers {
+    @Override
+    public long acknowledgedIndex(PeerId follower) {
+      return NodeProgress.of(node).acknowledgedIndex(follower);
+    }
+
+    /** A follower that does not know the tag takes this for a heartbeat that commits nothing. */
+    @Override
+    public void promise(PeerId to, LogId entry) {
+      notices.accept(
+          PeerIds.memberAt(to),
+          PromiseTag.addTo(notice(to, entry.getIndex(), entry.getTerm()).setCommittedIndex(0)));
+    }
+  }
+
+  private AppendEntriesRequest.Builder notice(PeerId to, long index, long term) {
+    return AppendEntriesRequest.newBuilder()
+        .setGroupId(members.cluster())
+        .setServerId(node.getServerId().toString())
+        .setPeerId(to.toString())
+        .setTerm(term)
+        .setPrevLogTerm(term)
+        .setPrevLogIndex(index);
+  }
+
+  CommitPoint commitPoint() {
+    long index = progress().committedIndex(); // before the term
+    return new CommitPoint(index, node.currentTerm());
+  }
+
+  void commit(CommitPoint commit) {
+    node.received().commit(commit);
+  }
+
+  /** Creates this member's read index service; see {@link ReadIndex} for the executors. */
+  ReadIndex readIndex(Executor completer, Executor blocking) {
+    return new ReadIndex(node, progress(), completer, blocking);
+  }
+
+  /** The node's components; only available once the node has started. */
+  public NodeProgress progress() {
+    return Objects.requireNonNull(progress, "not started");
+  }
+
+  /** Whether the node is fetching or loading the leader's snapshot. Never blocks. */
+  public boolean isInstallingSnapshot() {
+    return node.snapshotExecutor() != null && node.snapshotExecutor().isInstallingSnapshot();
+  }
+
+  /** Whether a reachable follower still needs entries that the next snapshot would truncate. */
+  public boolean isLogNeeded() {
+    return members.others().stream()
+        .anyMatch(id -> progress().isLogNeededBy(peerId(id)) && isResponding(id));
+  }
+
+  /**
+   * Like {@link #isLogNeeded}, for the voters, whether or not they respond. A voter that has not
+   * responded to this leader yet may need any entry.
+   */
+  public boolean isLogNeededByAnyVoter() {
+    return members.voters().stream()
+        .filter(id -> !id.equals(members.self()))
+        .map(this::peerId)
+        .anyMatch(peer -> progress().isLogNeededBy(peer) || !progress().hasMatched(peer));
+  }
+
+  /** Whether {@code peer} responds to this leader, and needs a snapshot to catch up. */
+  public boolean isSendingSnapshotTo(PeerId peer) {
+    return isResponding(PeerIds.memberAt(peer)) && progress().needsSnapshot(peer);
+  }
+
+  /** Whether this leader's log lacks the entries that {@code id} needs next. */
+  public boolean needsSnapshot(MemberId id) {
+    return progress().needsSnapshot(peerId(id));
+  }
+
+  /** Whether this member is the leader and {@code id} has responded within its timeout. */
+  public boolean isResponding(MemberId id) {
+    long timeoutMillis =
+        members.learners().contains(id)
+            ? node.learnerTimeoutMs()
+            : node.getOptions().getElectionTimeoutMs();
+    return progress().isResponding(peerId(id), timeoutMillis);
+  }
+
+  /** See {@link NodeProgress#canLockReplicator}. */
+  boolean canLockReplicator(MemberId id) {
+    return progress().canLockReplicator(peerId(id));
+  }
+
+  /** Starts a leadership transfer to {@code id}; returns whether the transfer started. */
+  public boolean transferLeadershipTo(MemberId id) {
+    return canLockReplicator(id) && node.transferLeadershipTo(peerId(id)).isOk();
+  }
+
+  /** How many entries of this leader's log {@code id} has not acknowledged. */
+  public long entriesMissingAt(MemberId id) {
+    return progress().entriesMissingAt(peerId(id));
+  }
+
+  /** Shuts down the node; returns when its files are closed. */
+  @Override
+  public void close() {
+    if (FailedNode.canShutDown(node)) {
+      shutDown();
+    } else {
+      FailedNode.close(node);
+    }
+    SharedExecutor.of(members.cluster()).remove(node.failures());
+    timers.close();
+    DaemonThreads.closeAll(appendExecutors);
+  }
+
+  /**
+   * The durable index of this closed node, or 0 if the index is unknown. After a write that failed
+   * or did not finish, jraft's disk index can name a conflicting entry that is already truncated.
+   */
+  public long durableIndexAtClose() {
+    return isDrained && !progress().hasLogFailed() ? progress().durableIndex() : 0;
+  }
+
+  private void shutDown() {
+    // The node shuts these threads down but does not wait for them.
+    ExecutorService callbacks =
+        node.getRpcService() instanceof AbstractClientService client ? client.rpcExecutor() : null;
+    CountDownLatch ended = new CountDownLatch(1);
+    inbox.close();
+    node.shutdown(status -> ended.countDown());
+    Deadline deadline = Deadline.inRealTime(Duration.ofSeconds(JOIN_SECONDS_MAX));
+    boolean interrupted = false;
+    boolean isOver = false;
+    while (!isOver) {
+      // An interrupt must not end the wait, because the caller then closes what the node still
+      // uses.
+      try {
+        isOver = true;
+        isDrained = ended.await(deadline.leftNanos(), TimeUnit.NANOSECONDS);
+        if (!isDrained
+            || (callbacks != null
+                && !callbacks.awaitTermination(deadline.leftNanos(), TimeUnit.NANOSECONDS))) {
+          log.error("the Raft node did not shut down in time node={}", node.getNodeId());
+        }
+      } catch (InterruptedException e) {
+        interrupted = true;
+        isOver = false;
+      }
+    }
+    if (interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}
