@@ -157,7 +157,7 @@ class EarlyCommitClusterTest {
   @Test
   void put_promiseIsLost_takesTwoRoundTrips() {
     start(3);
-    WithheldPromises lost = new WithheldPromises(nodeOf(leader));
+    WithheldPromises lost = new WithheldPromises(StoreInternals.node(leader.store()));
 
     assertPutAndLockTake(2);
     assertThat(lost.isEmpty()).isFalse();
@@ -272,7 +272,7 @@ class EarlyCommitClusterTest {
   void promise_ofAFormerLeader_commitsNoEntryOfTheNextOne() {
     start(3);
     List<SimulatedMember> followers = List.of(writer, others.get(0));
-    WithheldPromises promises = new WithheldPromises(nodeOf(leader));
+    WithheldPromises promises = new WithheldPromises(StoreInternals.node(leader.store()));
     followers.forEach(follower -> simulation.network().cut(leader, follower));
     CompletableFuture<PutResult> put = begin(writer, store -> put());
     await(() -> !promises.isEmpty());

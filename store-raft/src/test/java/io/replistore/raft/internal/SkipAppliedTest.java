@@ -14,7 +14,6 @@ import io.replistore.raft.internal.io.transport.inprocess.InProcessNetwork;
 import io.replistore.raft.shaded.alipay.sofa.jraft.JRaftServiceFactory;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.BallotBox;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.FSMCallerImpl;
-import io.replistore.raft.shaded.alipay.sofa.jraft.core.ReplicatorGroupImpl;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.EnumOutter.EntryType;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogEntry;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogId;
@@ -169,6 +168,6 @@ class SkipAppliedTest {
   /** A node that fails if it is made to skip entries. */
   private static NodeProgress partsWith(@Nullable LogEntry entry) {
     LogManager log = Proxies.of(LogManager.class, null, (method, args) -> entry);
-    return new NodeProgress(new BallotBox(), new FSMCallerImpl(), log, new ReplicatorGroupImpl());
+    return new NodeProgress(new BallotBox(), new FSMCallerImpl(), log);
   }
 }

@@ -31,9 +31,13 @@ class TransferTargetTest {
       JRaftNode node = cluster.member(leader).node().get();
       // Otherwise a follower is skipped because it lags.
       cluster.get(leader).kv().put("k", "v");
-      await().until(() -> node.entriesMissingAt(id(killed)) + node.entriesMissingAt(id(next)) == 0);
+      await()
+          .until(() ->
+              node.followers().entriesMissingAt(id(killed))
+                      + node.followers().entriesMissingAt(id(next))
+                  == 0);
       cluster.kill(killed);
-      await().until(() -> !node.isResponding(id(killed)));
+      await().until(() -> !node.followers().isResponding(id(killed)));
 
       assertThat(node.transfer()).isTrue();
       await().until(() -> cluster.get(next).status().role() == Role.LEADER);
@@ -49,7 +53,7 @@ class TransferTargetTest {
     try (ChangingCluster cluster = ChangingCluster.calm(root, "a", "b", "c")) {
       String leader = cluster.leader();
       String next = cluster.others(leader).get(0);
-      await().until(() -> cluster.member(leader).node().get().isResponding(id(next)));
+      await().until(() -> cluster.member(leader).node().get().followers().isResponding(id(next)));
       Lock busy = cluster.member(leader).node().get().node().writeLock();
       CompletableFuture<Void> transfer;
       busy.lock();

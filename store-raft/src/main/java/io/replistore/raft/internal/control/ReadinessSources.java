@@ -78,7 +78,10 @@ record ReadinessSources(
   @Override
   public boolean leadsWithoutQuorumFor(Duration duration) {
     JRaftNode running = node.get();
-    return running != null && running.leadsWithoutQuorumFor(duration);
+    // A node cannot step down while a thread that waits for the disk holds the node's lock.
+    return running != null
+        && !running.followers().hasQuorumWithin(duration)
+        && running.node().leadingTerm() != 0;
   }
 
   @Override

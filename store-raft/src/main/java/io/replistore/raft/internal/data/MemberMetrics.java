@@ -95,7 +95,7 @@ public final class MemberMetrics implements StoreEngine.Metrics {
     Map<MemberId, Long> lags = new HashMap<>();
     for (Member member : members.all()) {
       if (!member.id().equals(members.self())) {
-        lags.put(member.id(), running.entriesMissingAt(member.id()));
+        lags.put(member.id(), running.followers().entriesMissingAt(member.id()));
       }
     }
     return lags;

@@ -58,7 +58,8 @@ public final class Resignation {
     }
     List<Successor> fitter =
         running.successors(context.members().voters()).stream()
-            .filter(voter -> voter.isFitterThan(own.nanos()) && running.hasMatched(voter.id()))
+            .filter(voter ->
+                voter.isFitterThan(own.nanos()) && running.followers().hasMatched(voter.id()))
             .toList();
     if (!fitter.isEmpty() && gains(running, own) && isResigning.compareAndSet(false, true)) {
       context.timing().retries().soon(() -> attempt(running, term, own, fitter));
@@ -76,8 +77,8 @@ public final class Resignation {
       if (!id.equals(context.members().self())
           && running.asSuccessor(id).isFitterThan(own.nanos())) {
         // A hung read of this leader's log or snapshot keeps a healthy voter from acknowledging.
-        boolean responds = running.isResponding(id);
-        if (responds && !running.needsSnapshot(id)) {
+        boolean responds = running.followers().isResponding(id);
+        if (responds && !running.followers().needsSnapshot(id)) {
           followers++;
         } else if (responds || running.node().fitness().isStranded(id)) {
           stranded++;

@@ -130,7 +130,7 @@ public final class MemberSnapshots {
   public CompletableFuture<Void> refresh() {
     JRaftNode running = node.get();
     // A voter that is just restarting would have to copy the whole store.
-    if (running != null && !running.isLogNeededByAnyVoter()) {
+    if (running != null && !running.followers().isLogNeededByAnyVoter()) {
       policy.refresh();
     }
     return policy.whenFinished();
@@ -153,7 +153,7 @@ public final class MemberSnapshots {
 
   private boolean isLogNeeded() {
     JRaftNode running = node.get();
-    return running != null && running.isLogNeeded();
+    return running != null && running.followers().isLogNeeded();
   }
 
   private void take() {

@@ -53,7 +53,7 @@ public final class RejectedSnapshots implements Replicator.ReplicatorStateListen
   public static void follow(JRaftNode started, SnapshotReads reads, BooleanSupplier transfer) {
     NodeImpl node = started.node();
     node.addReplicatorStateListener(
-        new RejectedSnapshots(node, started::isSendingSnapshotTo, reads, transfer));
+        new RejectedSnapshots(node, started.followers()::isSendingSnapshotTo, reads, transfer));
   }
 
   /** Called for all replication failures; an unreachable follower also causes EINTERNAL. */

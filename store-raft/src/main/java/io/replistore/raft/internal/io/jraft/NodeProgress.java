@@ -2,21 +2,15 @@ package io.replistore.raft.internal.io.jraft;
 
 import io.replistore.raft.internal.common.identity.ClusterIdGuard;
 import io.replistore.raft.shaded.alipay.sofa.jraft.FSMCaller;
-import io.replistore.raft.shaded.alipay.sofa.jraft.ReplicatorGroup;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.BallotBox;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.FSMCallerImpl;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.IteratorImpl;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.NodeImpl;
-import io.replistore.raft.shaded.alipay.sofa.jraft.core.Replicator;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogId;
-import io.replistore.raft.shaded.alipay.sofa.jraft.entity.PeerId;
 import io.replistore.raft.shaded.alipay.sofa.jraft.option.BallotBoxOptions;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.LogManager;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.impl.LogManagerImpl;
-import io.replistore.raft.shaded.alipay.sofa.jraft.util.ThreadId;
-import io.replistore.raft.shaded.alipay.sofa.jraft.util.Utils;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
@@ -26,17 +20,11 @@ import java.util.function.LongSupplier;
  *
  * @param ballots counts the acknowledgements of entries
  * @param applier calls the state machine
- * @param replicators send entries to the other members
  */
-public record NodeProgress(
-    BallotBox ballots, FSMCaller applier, LogManager log, ReplicatorGroup replicators) {
-  /** Much longer than a replicator needs to send the entries in memory. */
-  private static final long BUSY_MILLIS_MAX = 100;
-
+public record NodeProgress(BallotBox ballots, FSMCaller applier, LogManager log) {
   /** The components of {@code node}, which must have loaded its log and snapshot. */
   public static NodeProgress of(NodeImpl node) {
-    return new NodeProgress(
-        node.ballotBox(), node.fsmCaller(), node.logManager(), node.replicatorGroup());
+    return new NodeProgress(node.ballotBox(), node.fsmCaller(), node.logManager());
   }
 
   /**
@@ -219,88 +207,5 @@ public record NodeProgress(
         return term.getAsLong();
       }
     };
-  }
-
-  /**
-   * Whether the follower {@code peer} has not yet been sent entries that the next snapshot would
-   * truncate. Never blocks.
-   */
-  public boolean isLogNeededBy(PeerId peer) {
-    ThreadId replicator = replicators.getReplicator(peer);
-    long cut = log instanceof LogManagerImpl manager ? manager.lastSnapshotId().getIndex() : 0;
-    // Truncation goes up to the last snapshot, and sending an entry requires its predecessor.
-    return replicator != null && cut > 0 && Replicator.getNextIndexUnsafe(replicator) <= cut + 1;
-  }
-
-  /** Whether the log no longer has the entry that precedes the next entry for {@code peer}. */
-  public boolean needsSnapshot(PeerId peer) {
-    ThreadId replicator = replicators.getReplicator(peer);
-    return replicator != null
-        && Replicator.getNextIndexUnsafe(replicator) <= log.getFirstLogIndex();
-  }
-
-  /**
-   * Whether the follower {@code peer} is responding. Never blocks.
-   *
-   * @param silenceMillisMax the maximum age of its last response
-   */
-  public boolean isResponding(PeerId peer, long silenceMillisMax) {
-    ThreadId replicator = replicators.getReplicator(peer);
-    return replicator != null
-        && Utils.monotonicMs() - Replicator.getLastRpcSendTimestamp(replicator) <= silenceMillisMax;
-  }
-
-  /** Whether the follower {@code peer} has confirmed that its log continues with this leader's. */
-  public boolean hasMatched(PeerId peer) {
-    ThreadId replicator = replicators.getReplicator(peer);
-    return replicator != null && Replicator.of(replicator).hasSucceeded();
-  }
-
-  /** The last entry that the follower {@code peer} has acknowledged; 0 if unknown. Never blocks. */
-  public long acknowledgedIndex(PeerId peer) {
-    ThreadId replicator = replicators.getReplicator(peer);
-    boolean isKnown = replicator != null && Replicator.of(replicator).hasSucceeded();
-    return isKnown ? Math.max(0, Replicator.getNextIndexUnsafe(replicator) - 1) : 0;
-  }
-
-  /**
-   * Whether a response from the follower {@code peer} can be handled without blocking: no thread is
-   * sending to the follower and, unless this is a heartbeat response, the follower has been sent
-   * all entries and the apply queue has space for what the response commits.
-   */
-  public boolean isFree(PeerId peer, boolean isHeartbeat) {
-    ThreadId replicator = replicators.getReplicator(peer);
-    return replicator != null
-        && !replicator.isLocked()
-        && (isHeartbeat
-            || (Replicator.of(replicator).waitId() >= 0 && applier.hasAvailableCapacity(1)));
-  }
-
-  /**
-   * Whether the replicator of the follower {@code peer} can be locked soon. A replicator that is
-   * reading old entries from a stalled disk cannot, and any thread that needs the replicator stalls
-   * too, and holds the node's lock while stopping the replicator or transferring leadership.
-   */
-  public boolean canLockReplicator(PeerId peer) {
-    ThreadId replicator = replicators.getReplicator(peer);
-    try {
-      if (replicator != null
-          && replicator.mutex().tryLock(BUSY_MILLIS_MAX, TimeUnit.MILLISECONDS)) {
-        replicator.unlock();
-        return true;
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-    return false;
-  }
-
-  /**
-   * How many entries of this leader's log {@code peer} has not acknowledged. Never waits for a
-   * thread that is sending entries to that peer.
-   */
-  public long entriesMissingAt(PeerId peer) {
-    long acknowledged = acknowledgedIndex(peer);
-    return Math.max(0, log.getLastLogIndex() - acknowledged);
   }
 }

@@ -13,7 +13,6 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.conf.ConfigurationManager;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.BallotBox;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.FSMCallerImpl;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.NodeMetrics;
-import io.replistore.raft.shaded.alipay.sofa.jraft.core.ReplicatorGroupImpl;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.EnumOutter.EntryType;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogEntry;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogId;
@@ -137,8 +136,7 @@ class LogManagerTest {
   /** A follower on a small volume counts these bytes against its free space. */
   @Test
   void pendingBytes_countAnEntryUntilItIsWrittenAndApplied() {
-    NodeProgress progress =
-        new NodeProgress(new BallotBox(), new FSMCallerImpl(), log, new ReplicatorGroupImpl());
+    NodeProgress progress = new NodeProgress(new BallotBox(), new FSMCallerImpl(), log);
     append(1, 10_000).join();
     append(2, 10_000).join();
     await().until(() -> log.diskId().getIndex() == 2);

@@ -48,7 +48,7 @@ public record LeaderTransfers(
     if (target.equals(context.members().self())) {
       return CompletableFuture.completedFuture(acknowledgement());
     }
-    if (!running.isResponding(target)) {
+    if (!running.followers().isResponding(target)) {
       // A leader accepts no writes until a leadership transfer succeeds or is aborted.
       return CompletableFuture.failedFuture(
           new UnavailableException("the target of the leadership transfer is unreachable"));

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * heartbeat names as its previous one. The tag is an unknown protobuf field, which other releases
  * ignore and never send.
  */
-public final class PromiseTag {
+final class PromiseTag {
   /** The node must return a response to a promise, but the transport drops it. */
   static final Message UNSENT_RESPONSE =
       AppendEntriesResponse.newBuilder().setTerm(0).setSuccess(false).build();
@@ -56,7 +56,7 @@ public final class PromiseTag {
         : Optional.empty();
   }
 
-  public static AppendEntriesRequest addTo(AppendEntriesRequest.Builder heartbeat) {
+  static AppendEntriesRequest addTo(AppendEntriesRequest.Builder heartbeat) {
     return heartbeat.mergeUnknownFields(TAG).build();
   }
 

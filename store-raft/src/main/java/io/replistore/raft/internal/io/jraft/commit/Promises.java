@@ -117,7 +117,7 @@ public final class Promises {
   }
 
   /** Whether {@code follower} has a promise for {@code entry}. */
-  public synchronized boolean wasSent(LogId entry, PeerId follower) {
+  synchronized boolean wasSent(LogId entry, PeerId follower) {
     return sent.contains(new Promise(entry, follower));
   }
 }

@@ -13,19 +13,17 @@ import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.context.PauseGate;
-import io.replistore.raft.internal.common.wire.CommitPoint;
+import io.replistore.raft.internal.io.jraft.FollowerProgress;
 import io.replistore.raft.internal.io.jraft.MemberDisk;
 import io.replistore.raft.internal.io.jraft.NodeProgress;
 import io.replistore.raft.internal.io.jraft.PeerIds;
-import io.replistore.raft.internal.io.jraft.commit.PromiseTag;
-import io.replistore.raft.internal.io.jraft.commit.Promises;
+import io.replistore.raft.internal.io.jraft.commit.CommitNotices;
 import io.replistore.raft.internal.io.jraft.election.CrashFailover;
 import io.replistore.raft.internal.io.jraft.fitness.Successor;
 import io.replistore.raft.internal.io.jraft.read.ReadIndex;
 import io.replistore.raft.internal.io.jraft.timer.RaftTimers;
 import io.replistore.raft.shaded.alipay.sofa.jraft.StateMachine;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.State;
-import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogId;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.PeerId;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.Task;
 import io.replistore.raft.shaded.alipay.sofa.jraft.error.LogEntryCorruptedException;
@@ -61,7 +59,8 @@ public final class JRaftNode implements AutoCloseable {
   private final Heartbeats heartbeats;
   private final RaftTimers timers;
   private final CrashFailover crashFailover;
-  private final BiConsumer<MemberId, AppendEntriesRequest> notices;
+  private final FollowerProgress followers;
+  private final CommitNotices notices;
   private volatile @Nullable NodeProgress progress;
 
   /** Whether the shutdown has worked off all queued writes and truncations of the log. */
@@ -90,7 +89,8 @@ public final class JRaftNode implements AutoCloseable {
     this.node = node;
     this.inbox = new NodeInbox(node);
     this.members = members;
-    this.notices = around.notices;
+    followers = new FollowerProgress(node, members, node::learnerTimeoutMs);
+    notices = new CommitNotices(node, members, followers, around.notices);
     String prefix = "replistore-" + members.self() + "-";
     // Each member's responses stay on one of them, so a stalled replicator cannot occupy both.
     appendExecutors =
@@ -98,7 +98,7 @@ public final class JRaftNode implements AutoCloseable {
     heartbeats = new Heartbeats(node, members);
     timers = new RaftTimers(prefix, around.gate, heartbeats);
     crashFailover = new CrashFailover(node, members, timers);
-    node.promises().sendTo(new PromisedFollowers());
+    node.promises().sendTo(notices);
   }
 
   /**
@@ -223,7 +223,7 @@ public final class JRaftNode implements AutoCloseable {
   /** The {@code voters} that respond to this leader, best first. Never blocks. */
   public List<Successor> successors(List<MemberId> voters) {
     return voters.stream()
-        .filter(id -> !id.equals(members.self()) && isResponding(id))
+        .filter(id -> !id.equals(members.self()) && followers.isResponding(id))
         .map(this::asSuccessor)
         .sorted(Successor.BEST_FIRST)
         .toList();
@@ -231,32 +231,12 @@ public final class JRaftNode implements AutoCloseable {
 
   /** What this leader has last learned about {@code voter}. Never blocks. */
   public Successor asSuccessor(MemberId voter) {
-    return new Successor(voter, node.fitness().nanosOf(voter), entriesMissingAt(voter));
-  }
-
-  /**
-   * Whether this node still leads after {@code duration} without a quorum. A node cannot step down
-   * while a thread that waits for the disk holds the node's lock. Never blocks.
-   */
-  public boolean leadsWithoutQuorumFor(Duration duration) {
-    List<MemberId> voters = members.voters();
-    int responding = 0;
-    for (MemberId id : voters) {
-      boolean responds =
-          id.equals(members.self()) || progress().isResponding(peerId(id), duration.toMillis());
-      responding += responds ? 1 : 0;
-    }
-    return responding <= voters.size() / 2 && node.leadingTerm() != 0;
-  }
-
-  /** Whether {@code id} has confirmed that its log continues with this leader's. */
-  public boolean hasMatched(MemberId id) {
-    return progress().hasMatched(peerId(id));
+    return new Successor(voter, node.fitness().nanosOf(voter), followers.entriesMissingAt(voter));
   }
 
   /** See {@link GuardedNode#startElectionAt}. */
   public void startElectionAt(MemberId id) {
-    if (canLockReplicator(id)) {
+    if (followers.canLockReplicator(id)) {
       node.startElectionAt(peerId(id));
     }
   }
@@ -297,61 +277,11 @@ public final class JRaftNode implements AutoCloseable {
         || (response instanceof AppendEntriesResponse appended
             && appended.getSuccess()
             && appended.getTerm() <= node.currentTerm()
-            && progress().isFree(peerId(from), GuardedNode.isHeartbeat(request)));
+            && followers.isFree(from, GuardedNode.isHeartbeat(request)));
   }
 
   PeerId peerId(MemberId id) {
     return PeerIds.of(members, id);
-  }
-
-  /**
-   * Sends a heartbeat that names {@code entry} as the previous entry. jraft's own heartbeats name
-   * the last acknowledged entry, so a follower that is still syncing could not commit. The notice
-   * follows the entry on its connection, and a follower that lacks the entry ignores the notice.
-   */
-  void announceCommit(MemberId to, CommitPoint entry) {
-    PeerId peer = peerId(to);
-    boolean hasCommitted =
-        progress().acknowledgedIndex(peer) >= entry.index()
-            && node.promises().wasSent(new LogId(entry.index(), entry.term()), peer);
-    if (progress().hasMatched(peer) && !hasCommitted) {
-      notices.accept(
-          to, notice(peer, entry.index(), entry.term()).setCommittedIndex(entry.index()).build());
-    }
-  }
-
-  private final class PromisedFollowers implements Promises.Followers {
-    @Override
-    public long acknowledgedIndex(PeerId follower) {
-      return NodeProgress.of(node).acknowledgedIndex(follower);
-    }
-
-    /** A follower that does not know the tag takes this for a heartbeat that commits nothing. */
-    @Override
-    public void promise(PeerId to, LogId entry) {
-      notices.accept(
-          PeerIds.memberAt(to),
-          PromiseTag.addTo(notice(to, entry.getIndex(), entry.getTerm()).setCommittedIndex(0)));
-    }
-  }
-
-  private AppendEntriesRequest.Builder notice(PeerId to, long index, long term) {
-    return AppendEntriesRequest.newBuilder()
-        .setGroupId(members.cluster())
-        .setServerId(node.getServerId().toString())
-        .setPeerId(to.toString())
-        .setTerm(term)
-        .setPrevLogTerm(term)
-        .setPrevLogIndex(index);
-  }
-
-  CommitPoint commitPoint() {
-    long index = progress().committedIndex(); // before the term
-    return new CommitPoint(index, node.currentTerm());
-  }
-
-  void commit(CommitPoint commit) {
-    node.received().commit(commit);
   }
 
   /** Creates this member's read index service; see {@link ReadIndex} for the executors. */
@@ -364,60 +294,22 @@ public final class JRaftNode implements AutoCloseable {
     return Objects.requireNonNull(progress, "not started");
   }
 
+  public FollowerProgress followers() {
+    return followers;
+  }
+
+  CommitNotices notices() {
+    return notices;
+  }
+
   /** Whether the node is fetching or loading the leader's snapshot. Never blocks. */
   public boolean isInstallingSnapshot() {
     return node.snapshotExecutor() != null && node.snapshotExecutor().isInstallingSnapshot();
   }
 
-  /** Whether a reachable follower still needs entries that the next snapshot would truncate. */
-  public boolean isLogNeeded() {
-    return members.others().stream()
-        .anyMatch(id -> progress().isLogNeededBy(peerId(id)) && isResponding(id));
-  }
-
-  /**
-   * Like {@link #isLogNeeded}, for the voters, whether or not they respond. A voter that has not
-   * responded to this leader yet may need any entry.
-   */
-  public boolean isLogNeededByAnyVoter() {
-    return members.voters().stream()
-        .filter(id -> !id.equals(members.self()))
-        .map(this::peerId)
-        .anyMatch(peer -> progress().isLogNeededBy(peer) || !progress().hasMatched(peer));
-  }
-
-  /** Whether {@code peer} responds to this leader, and needs a snapshot to catch up. */
-  public boolean isSendingSnapshotTo(PeerId peer) {
-    return isResponding(PeerIds.memberAt(peer)) && progress().needsSnapshot(peer);
-  }
-
-  /** Whether this leader's log lacks the entries that {@code id} needs next. */
-  public boolean needsSnapshot(MemberId id) {
-    return progress().needsSnapshot(peerId(id));
-  }
-
-  /** Whether this member is the leader and {@code id} has responded within its timeout. */
-  public boolean isResponding(MemberId id) {
-    long timeoutMillis =
-        members.learners().contains(id)
-            ? node.learnerTimeoutMs()
-            : node.getOptions().getElectionTimeoutMs();
-    return progress().isResponding(peerId(id), timeoutMillis);
-  }
-
-  /** See {@link NodeProgress#canLockReplicator}. */
-  boolean canLockReplicator(MemberId id) {
-    return progress().canLockReplicator(peerId(id));
-  }
-
   /** Starts a leadership transfer to {@code id}; returns whether the transfer started. */
   public boolean transferLeadershipTo(MemberId id) {
-    return canLockReplicator(id) && node.transferLeadershipTo(peerId(id)).isOk();
-  }
-
-  /** How many entries of this leader's log {@code id} has not acknowledged. */
-  public long entriesMissingAt(MemberId id) {
-    return progress().entriesMissingAt(peerId(id));
+    return followers.canLockReplicator(id) && node.transferLeadershipTo(peerId(id)).isOk();
   }
 
   /** Shuts down the node; returns when its files are closed. */

@@ -81,21 +81,25 @@ public final class JRaftPort implements RaftPort {
   public void announceCommit(MemberId member, CommitPoint entry) {
     JRaftNode target = node;
     if (target != null) {
-      target.announceCommit(member, entry);
+      target.notices().announceCommit(member, entry);
     }
   }
 
   /** What this member knows to be committed; null without a node. */
   public @Nullable CommitPoint commitPoint() {
     JRaftNode target = node;
-    return target == null ? null : target.commitPoint();
+    if (target == null) {
+      return null;
+    }
+    long index = target.progress().committedIndex(); // before the term
+    return new CommitPoint(index, target.node().currentTerm());
   }
 
   @Override
   public void commit(CommitPoint commit) {
     JRaftNode target = node;
     if (target != null) {
-      target.commit(commit);
+      target.node().received().commit(commit);
     }
   }
 

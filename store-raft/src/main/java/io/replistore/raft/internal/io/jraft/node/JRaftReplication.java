@@ -27,7 +27,7 @@ public record JRaftReplication(
   @Override
   public long lastMissingAt(MemberId id) {
     JRaftNode running = node.get();
-    return running == null || running.entriesMissingAt(id) == 0
+    return running == null || running.followers().entriesMissingAt(id) == 0
         ? 0
         : running.progress().lastIndex();
   }
@@ -35,14 +35,13 @@ public record JRaftReplication(
   @Override
   public boolean isResponding(MemberId id) {
     JRaftNode running = node.get();
-    return running != null && running.isResponding(id);
+    return running != null && running.followers().isResponding(id);
   }
 
   @Override
   public boolean isSendingSnapshot(MemberId id) {
     JRaftNode running = node.get();
-    ThreadId replicator =
-        running == null ? null : running.node().replicatorGroup().getReplicator(running.peerId(id));
+    ThreadId replicator = running == null ? null : running.followers().replicatorOf(id);
     if (replicator == null) {
       return false;
     }
@@ -55,7 +54,7 @@ public record JRaftReplication(
   @Override
   public boolean restart(MemberId id) {
     JRaftNode running = node.get();
-    if (running == null || !running.canLockReplicator(id)) {
+    if (running == null || !running.followers().canLockReplicator(id)) {
       return false;
     }
     boolean isRestarted = restart(running.node(), running.peerId(id));

@@ -8,7 +8,6 @@ import io.replistore.raft.internal.io.jraft.AppliedEntry;
 import io.replistore.raft.internal.io.jraft.Divergence;
 import io.replistore.raft.internal.io.jraft.NodeProgress;
 import io.replistore.raft.shaded.alipay.sofa.jraft.FSMCaller;
-import io.replistore.raft.shaded.alipay.sofa.jraft.ReplicatorGroup;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.BallotBox;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.EnumOutter.EntryType;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogEntry;
@@ -77,11 +76,7 @@ class HistoryGuardTest {
           }
         };
     NodeProgress parts =
-        new NodeProgress(
-            ballots,
-            fake(FSMCaller.class, reads),
-            fake(LogManager.class, reads),
-            fake(ReplicatorGroup.class, reads));
+        new NodeProgress(ballots, fake(FSMCaller.class, reads), fake(LogManager.class, reads));
     return new HistoryGuard(() -> APPLIED, parts, () -> 3, failures::add);
   }
 

@@ -7,7 +7,6 @@ import io.replistore.raft.internal.io.jraft.NodeProgress;
 import io.replistore.raft.internal.io.jraft.node.GuardedNode;
 import io.replistore.raft.internal.io.jraft.node.GuardedNodeTest;
 import io.replistore.raft.shaded.alipay.sofa.jraft.FSMCaller;
-import io.replistore.raft.shaded.alipay.sofa.jraft.ReplicatorGroup;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.BallotBox;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.NodeImpl;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.State;
@@ -34,11 +33,7 @@ class ReadIndexTest {
     state.setAccessible(true);
     state.set(broken, State.STATE_LEADER); // The node was never started, so it has no peers.
     NodeProgress parts =
-        new NodeProgress(
-            new BallotBox(),
-            idle(FSMCaller.class),
-            idle(LogManager.class),
-            idle(ReplicatorGroup.class));
+        new NodeProgress(new BallotBox(), idle(FSMCaller.class), idle(LogManager.class));
     ReadIndex reads = new ReadIndex(broken, parts, Runnable::run, Runnable::run);
     List<Boolean> reported = new ArrayList<>();
 

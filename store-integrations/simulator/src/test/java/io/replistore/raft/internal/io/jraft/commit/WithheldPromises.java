@@ -1,7 +1,7 @@
 package io.replistore.raft.internal.io.jraft.commit;
 
-import io.replistore.raft.internal.io.jraft.NodeProgress;
 import io.replistore.raft.internal.io.jraft.node.GuardedNode;
+import io.replistore.raft.internal.io.jraft.node.JRaftNode;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogId;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.PeerId;
 import java.util.ArrayList;
@@ -11,14 +11,15 @@ import java.util.List;
 public final class WithheldPromises {
   private final List<LogId> entries = new ArrayList<>();
 
-  public WithheldPromises(GuardedNode leader) {
+  public WithheldPromises(JRaftNode leader) {
     leader
+        .node()
         .promises()
         .sendTo(
             new Promises.Followers() {
               @Override
               public long acknowledgedIndex(PeerId follower) {
-                return NodeProgress.of(leader).acknowledgedIndex(follower);
+                return leader.followers().acknowledgedIndex(follower);
               }
 
               @Override
