@@ -288,16 +288,31 @@ class ArchitectureTest {
         "io.rpc",
         "data.apply",
         "data.snapshot",
-        "common.identity");
+        "common.identity",
+        "common.extensions");
     knownTo(
         "protobuf..",
         "protobuf.Message",
         "io.jraft..",
         "io.rpc",
         "data.snapshot",
-        "common.identity");
+        "common.identity",
+        "common.extensions");
     knownTo("netty..", "netty.buffer.ByteBuf", "io.transport.tcp");
     knownTo("caucho..", "caucho.hessian.io.Hessian2Output", "common.wire");
+  }
+
+  /** Otherwise two features could use the same field number on one message. */
+  @Test
+  void privateProtobufFields_areAccessedByOneClass() {
+    ARCHITECTURE.check(
+        noClasses()
+            .that()
+            .resideOutsideOfPackage(INTERNAL + ".common.extensions")
+            .should()
+            .dependOnClassesThat()
+            .haveNameMatching(".*\\.protobuf\\.UnknownFieldSet.*"),
+        Violation.member(INTERNAL + ".io.jraft", SHADED + "protobuf.UnknownFieldSet fields;"));
   }
 
   private static void knownTo(String library, String sampleClass, String... packages) {

@@ -3,6 +3,7 @@ package io.replistore.raft.internal.common.identity;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.core.internal.store.members.ClusterVersion;
 import io.replistore.raft.internal.common.context.Members;
+import io.replistore.raft.internal.common.extensions.RaftExtensions;
 import io.replistore.raft.internal.common.wire.ClusterId;
 import io.replistore.raft.internal.common.wire.MessageHeader;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
@@ -140,7 +141,7 @@ public final class ClusterIdGuard {
    * @return the rejection reason; empty if the request was handled
    */
   public Optional<String> admit(Message request, Runnable handling) {
-    long theirs = ClusterIdTag.of(request);
+    long theirs = RaftExtensions.CLUSTER_ID.numberIn(request);
     if (own.isCertain()) {
       if (theirs != own.id()) {
         return Optional.of(another(theirs));

@@ -3,8 +3,8 @@ package io.replistore.raft.internal.io.rpc;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.internal.common.util.Futures;
 import io.replistore.raft.internal.common.context.Members;
+import io.replistore.raft.internal.common.extensions.RaftExtensions;
 import io.replistore.raft.internal.common.identity.ClusterIdGuard;
-import io.replistore.raft.internal.common.identity.ClusterIdTag;
 import io.replistore.raft.internal.common.peers.KnownPeers;
 import io.replistore.raft.internal.common.peers.ListedClusters;
 import io.replistore.raft.internal.common.wire.MalformedMessageException;
@@ -252,7 +252,8 @@ public final class RaftRequests implements RequestHandler {
       reply.reject("another member has the cluster's data");
       return;
     }
-    if (!clusterId.own().isCertain() && !listed.accepts(ClusterIdTag.of(request))) {
+    if (!clusterId.own().isCertain()
+        && !listed.accepts(RaftExtensions.CLUSTER_ID.numberIn(request))) {
       handleIfListed(request, reply);
       return;
     }
@@ -273,7 +274,7 @@ public final class RaftRequests implements RequestHandler {
     MessageType type = MessageType.ofRequest(request).orElseThrow();
     var _ =
         listed
-            .lookFor(ClusterIdTag.of(request))
+            .lookFor(RaftExtensions.CLUSTER_ID.numberIn(request))
             .thenAcceptAsync(
                 isListed -> {
                   RaftServerService running = node;

@@ -7,8 +7,8 @@ import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.context.RttEstimator;
+import io.replistore.raft.internal.common.extensions.RaftExtensions;
 import io.replistore.raft.internal.common.identity.ClusterIdGuard;
-import io.replistore.raft.internal.common.identity.ClusterIdTag;
 import io.replistore.raft.internal.common.peers.KnownPeers;
 import io.replistore.raft.internal.io.jraft.PeerIds;
 import io.replistore.raft.internal.io.jraft.commit.HistoryGuard;
@@ -175,7 +175,7 @@ public final class RaftRpcClient implements RpcClient {
       throw new RemotingException("another member has the cluster's data");
     }
     Message message = withOwnFields((Message) request);
-    byte[] body = ClusterIdTag.encode(message, clusterId.own().id());
+    byte[] body = RaftExtensions.encode(message, clusterId.own().id());
     CallListener listener =
         new ResponseListener(
             type,
@@ -209,7 +209,7 @@ public final class RaftRpcClient implements RpcClient {
         peers.callUrgently(target.name(), type.code(), body, timeout, listener);
       } else if (GuardedNode.isHeartbeat(request) && peers.hasBacklog(target.name())) {
         byte[] copy =
-            ClusterIdTag.encode(OvertakingHeartbeat.copyOf(message), clusterId.own().id());
+            RaftExtensions.encode(OvertakingHeartbeat.copyOf(message), clusterId.own().id());
         new OvertakingHeartbeat(listener).send(peers, target.name(), body, copy, timeout);
       } else {
         peers.call(target.name(), type.code(), body, timeout, listener);
@@ -234,7 +234,7 @@ public final class RaftRpcClient implements RpcClient {
   public void sendNotice(MemberId to, RpcRequests.AppendEntriesRequest heartbeat) {
     if (!closed && !members.isolation().isOn()) {
       peers.sendNotice(
-          to.name(), MessageType.APPEND, ClusterIdTag.encode(heartbeat, clusterId.own().id()));
+          to.name(), MessageType.APPEND, RaftExtensions.encode(heartbeat, clusterId.own().id()));
     }
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.replistore.api.error.CorruptionException;
+import io.replistore.raft.internal.common.extensions.RaftExtensions;
 import io.replistore.raft.internal.common.wire.ClusterId;
 import io.replistore.raft.internal.common.wire.MessageHeader;
 import io.replistore.raft.internal.io.memory.MemoryDisk;
@@ -62,7 +63,7 @@ class ClusterIdGuardTest {
   private boolean admits(ClusterIdGuard guard, Message request, long clusterId) {
     int before = handled;
     try {
-      byte[] bytes = ClusterIdTag.encode(request, clusterId);
+      byte[] bytes = RaftExtensions.encode(request, clusterId);
       Message received = request.getParserForType().parseFrom(bytes);
       assertThat(guard.admit(received, () -> handled++).isEmpty()).isEqualTo(handled > before);
     } catch (InvalidProtocolBufferException e) {
@@ -129,7 +130,7 @@ class ClusterIdGuardTest {
 
   private static Message tagged(Message request) {
     try {
-      return request.getParserForType().parseFrom(ClusterIdTag.encode(request, NEW));
+      return request.getParserForType().parseFrom(RaftExtensions.encode(request, NEW));
     } catch (InvalidProtocolBufferException e) {
       throw new AssertionError(e);
     }
@@ -172,9 +173,9 @@ class ClusterIdGuardTest {
   @Test
   void encode_matchesTheProtocolBytes() {
     byte[] plain = vote().toByteArray();
-    assertThat(HexFormat.of().formatHex(ClusterIdTag.encode(vote(), NEW)))
+    assertThat(HexFormat.of().formatHex(RaftExtensions.encode(vote(), NEW)))
         .isEqualTo(HexFormat.of().formatHex(plain) + "c13e" + "0100000000000e7c");
-    assertThat(ClusterIdTag.encode(vote(), 0)).isEqualTo(plain);
+    assertThat(RaftExtensions.encode(vote(), 0)).isEqualTo(plain);
 
     MessageHeader header = new MessageHeader(new ClusterId(NEW, true), true, 1, 0);
     byte[] bytes = header.before(new byte[] {5});

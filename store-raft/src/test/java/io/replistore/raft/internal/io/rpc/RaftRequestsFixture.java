@@ -7,8 +7,8 @@ import io.replistore.core.internal.store.members.Incarnation;
 import io.replistore.core.time.ManualTicker;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.context.NotLeaderSignal;
+import io.replistore.raft.internal.common.extensions.RaftExtensions;
 import io.replistore.raft.internal.common.identity.ClusterIdGuard;
-import io.replistore.raft.internal.common.identity.ClusterIdTag;
 import io.replistore.raft.internal.common.peers.KnownPeers;
 import io.replistore.raft.internal.common.peers.ListedClusters;
 import io.replistore.raft.internal.common.wire.PeerCall;
@@ -241,7 +241,7 @@ abstract class RaftRequestsFixture {
   List<String> handleInline(Message message) {
     Replies replies = new Replies();
     int type = MessageType.ofRequest(message).orElseThrow().code();
-    byte[] body = ClusterIdTag.encode(message, 7);
+    byte[] body = RaftExtensions.encode(message, 7);
     boolean isHandled = requests.handleInline(type, body, replies);
     assertThat(isHandled).isEqualTo(!replies.replies.isEmpty());
     return replies.replies;

@@ -1,6 +1,7 @@
 package io.replistore.raft.internal.io.jraft.commit;
 
 import io.replistore.api.error.CorruptionException;
+import io.replistore.raft.internal.common.extensions.RaftExtensions;
 import io.replistore.raft.internal.io.jraft.AppliedEntry;
 import io.replistore.raft.internal.io.jraft.Divergence;
 import io.replistore.raft.internal.io.jraft.NodeProgress;
@@ -11,7 +12,6 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.AppendEntries
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotRequest;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.LogManager;
 import io.replistore.raft.shaded.protobuf.Message;
-import io.replistore.raft.shaded.protobuf.UnknownFieldSet;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -34,9 +34,6 @@ import java.util.function.Supplier;
  * <p>Terms repeat because the voters have forgotten their elections too.
  */
 public final class HistoryGuard {
-  /** An unknown protobuf field, which older releases ignore. {@code ClusterIdTag} uses 1000. */
-  private static final int PREVIOUS_CHECKSUM = 1_001;
-
   private static final String LEADERS_LOG = "the leader's log";
 
   private final Supplier<AppliedEntry> applied;
@@ -83,12 +80,7 @@ public final class HistoryGuard {
     if (previous == null || previous.getId().getTerm() != probe.getPrevLogTerm()) {
       return request;
     }
-    UnknownFieldSet.Field checksum =
-        UnknownFieldSet.Field.newBuilder().addFixed64(checksumOf(previous)).build();
-    return probe.toBuilder()
-        .setUnknownFields(
-            UnknownFieldSet.newBuilder().addField(PREVIOUS_CHECKSUM, checksum).build())
-        .build();
+    return RaftExtensions.PREVIOUS_CHECKSUM.addTo(probe, checksumOf(previous));
   }
 
   private static long checksumOf(LogEntry entry) {
@@ -155,7 +147,7 @@ public final class HistoryGuard {
   private void check(AppendEntriesRequest request, AppliedEntry own, long committed) {
     long index = request.getPrevLogIndex();
     checkTerm(LEADERS_LOG, index, request.getPrevLogTerm(), own, committed);
-    List<Long> previous = request.getUnknownFields().getField(PREVIOUS_CHECKSUM).getFixed64List();
+    List<Long> previous = RaftExtensions.PREVIOUS_CHECKSUM.numbersIn(request);
     if (!previous.isEmpty()) {
       checkContent(index, request.getPrevLogTerm(), previous.getFirst(), own);
     }

@@ -1,11 +1,10 @@
 package io.replistore.raft.internal.io.jraft.election;
 
 import io.replistore.api.cluster.MemberId;
+import io.replistore.raft.internal.common.extensions.RaftExtensions;
 import io.replistore.raft.internal.io.jraft.fitness.LeaderFitness;
 import io.replistore.raft.internal.io.jraft.timer.AdaptiveElectionTimeout;
-import io.replistore.raft.shaded.protobuf.ByteString;
 import io.replistore.raft.shaded.protobuf.Message;
-import io.replistore.raft.shaded.protobuf.UnknownFieldSet;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -19,11 +18,6 @@ import java.util.function.LongSupplier;
  * them means no delay and no such voter. Any thread.
  */
 public final class FitnessReports {
-  /** Follows the field of the cluster ID. */
-  private static final int DELAY_FIELD = 1_001;
-
-  private static final int STRANDED_FIELD = 1_003;
-
   /** How long after its election timeout an unfit member campaigns, in heartbeat intervals. */
   private static final int LATE_CAMPAIGN_HEARTBEATS = 3 * AdaptiveElectionTimeout.HEARTBEATS;
 
@@ -83,30 +77,22 @@ public final class FitnessReports {
       return response;
     }
     strandedNanos.keySet().removeIf(voter -> !isStranded(voter));
-    UnknownFieldSet.Field.Builder stranded = UnknownFieldSet.Field.newBuilder();
-    strandedNanos
-        .keySet()
-        .forEach(voter -> stranded.addLengthDelimited(ByteString.copyFromUtf8(voter.name())));
-    UnknownFieldSet fields =
-        UnknownFieldSet.newBuilder()
-            .addField(DELAY_FIELD, UnknownFieldSet.Field.newBuilder().addVarint(delayNanos).build())
-            .addField(STRANDED_FIELD, stranded.build())
-            .build();
-    return response.toBuilder().setUnknownFields(fields).build();
+    List<String> stranded = strandedNanos.keySet().stream().map(MemberId::name).toList();
+    return RaftExtensions.STRANDED.addTo(
+        RaftExtensions.DELAY.addTo(response, delayNanos), stranded);
   }
 
   /** Called with each response to a heartbeat of this leader, before the node handles it. */
   public void onResponse(MemberId member, Message response) {
     heartbeatNanos = electionTimeout.now();
-    UnknownFieldSet fields = response.getUnknownFields();
-    List<Long> found = fields.getField(DELAY_FIELD).getVarintList();
+    List<Long> found = RaftExtensions.DELAY.numbersIn(response);
     if (found.isEmpty()) {
       delays.remove(member);
     } else {
       delays.put(member, Math.max(0, found.getFirst()));
     }
-    for (ByteString name : fields.getField(STRANDED_FIELD).getLengthDelimitedList()) {
-      onPreVoteRequest(MemberId.of(name.toStringUtf8()));
+    for (String name : RaftExtensions.STRANDED.textsIn(response)) {
+      onPreVoteRequest(MemberId.of(name));
     }
   }
 

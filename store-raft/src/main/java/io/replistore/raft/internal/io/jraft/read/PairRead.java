@@ -1,12 +1,11 @@
 package io.replistore.raft.internal.io.jraft.read;
 
+import io.replistore.raft.internal.common.extensions.RaftExtensions;
 import io.replistore.raft.internal.common.wire.CommitPoint;
 import io.replistore.raft.shaded.alipay.sofa.jraft.conf.ConfigurationEntry;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.PeerId;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexRequest;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexResponse;
-import io.replistore.raft.shaded.protobuf.Message;
-import io.replistore.raft.shaded.protobuf.UnknownFieldSet;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,9 +18,6 @@ import java.util.Optional;
  * read. No clock is involved.
  */
 final class PairRead {
-  /** An unknown protobuf field, which older releases ignore. {@code HistoryGuard} uses 1001. */
-  private static final int TERM = 1_002;
-
   private static final long NO_TERM = 0;
   private static final int VOTERS_MAX = 3;
 
@@ -29,7 +25,7 @@ final class PairRead {
 
   /** Adds its sender's {@code term}, which must have been read after the read began. */
   static ReadIndexRequest request(ReadIndexRequest plain, long term) {
-    return plain.toBuilder().setUnknownFields(fieldOf(term)).build();
+    return RaftExtensions.READ_TERM.addTo(plain, term);
   }
 
   /**
@@ -39,7 +35,7 @@ final class PairRead {
    */
   static boolean confirms(
       ReadIndexRequest request, PeerId leader, long term, ConfigurationEntry configuration) {
-    if (termIn(request) != term || !configuration.isStable()) {
+    if (RaftExtensions.READ_TERM.numberIn(request) != term || !configuration.isStable()) {
       return false;
     }
     // A peer ID includes the incarnation, so a member that has lost its disk, and with it the terms
@@ -56,30 +52,18 @@ final class PairRead {
    * {@code readIndex} is only promised.
    */
   static ReadIndexResponse response(long readIndex, CommitPoint commit) {
-    ReadIndexResponse.Builder response =
-        ReadIndexResponse.newBuilder().setSuccess(true).setIndex(readIndex);
-    if (readIndex <= commit.index()) {
-      response.setUnknownFields(fieldOf(commit.term()));
-    }
-    return response.build();
+    ReadIndexResponse response =
+        ReadIndexResponse.newBuilder().setSuccess(true).setIndex(readIndex).build();
+    return readIndex <= commit.index()
+        ? RaftExtensions.READ_TERM.addTo(response, commit.term())
+        : response;
   }
 
   /** Empty if the leader has sent heartbeats instead, or has not committed the read index. */
   static Optional<CommitPoint> commitIn(ReadIndexResponse response) {
-    long term = termIn(response);
+    long term = RaftExtensions.READ_TERM.numberIn(response);
     return term == NO_TERM
         ? Optional.empty()
         : Optional.of(new CommitPoint(response.getIndex(), term));
-  }
-
-  private static UnknownFieldSet fieldOf(long term) {
-    return UnknownFieldSet.newBuilder()
-        .addField(TERM, UnknownFieldSet.Field.newBuilder().addVarint(term).build())
-        .build();
-  }
-
-  private static long termIn(Message message) {
-    List<Long> terms = message.getUnknownFields().getField(TERM).getVarintList();
-    return terms.isEmpty() ? NO_TERM : terms.getFirst();
   }
 }
