@@ -18,9 +18,6 @@ import java.util.function.LongSupplier;
  * them means no delay and no such voter. Any thread.
  */
 public final class FitnessReports {
-  /** How long after its election timeout an unfit member campaigns, in heartbeat intervals. */
-  private static final int LATE_CAMPAIGN_HEARTBEATS = 3 * AdaptiveElectionTimeout.HEARTBEATS;
-
   private final AdaptiveElectionTimeout electionTimeout;
   private final Map<MemberId, Long> delays = new ConcurrentHashMap<>();
 
@@ -45,15 +42,14 @@ public final class FitnessReports {
     ownDelayNanos = delayNanos;
   }
 
-  /** An unfit member campaigns only after the others have had their chance. */
-  boolean leavesTheElectionToOthers() {
-    Duration wait =
-        electionTimeout
-            .heartbeatInterval()
-            .multipliedBy(LATE_CAMPAIGN_HEARTBEATS)
-            .plus(electionTimeout.timeout());
-    return ownDelayNanos.getAsLong() >= LeaderFitness.DOUBTFUL_NANOS
-        && electionTimeout.now() - heartbeatNanos < wait.toNanos();
+  long ownNanos() {
+    return ownDelayNanos.getAsLong();
+  }
+
+  /** See {@link ElectionRules.Voter#heartbeatsOverdue}. */
+  long heartbeatsOverdue() {
+    Duration silence = Duration.ofNanos(electionTimeout.now() - heartbeatNanos);
+    return silence.minus(electionTimeout.timeout()).dividedBy(electionTimeout.heartbeatInterval());
   }
 
   void onPreVoteRequest(MemberId candidate) {

@@ -15,14 +15,15 @@ import io.replistore.raft.shaded.protobuf.Message;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** The part of the Raft node that decides when a member starts or supports an election. */
+/** The part of the Raft node that applies the {@link ElectionRules}. */
+@SuppressWarnings("this-escape") // Its facts are read only once the node has started.
 public abstract class VotingNode extends NodeImpl {
   private final Optional<VoteGuard> guard;
   private final FitnessReports fitness;
+  private final Facts self = new Facts();
 
-  protected VotingNode(
-      String group, PeerId self, Optional<VoteGuard> guard, FitnessReports fitness) {
-    super(group, self);
+  protected VotingNode(String group, PeerId id, Optional<VoteGuard> guard, FitnessReports fitness) {
+    super(group, id);
     this.guard = guard;
     this.fitness = fitness;
   }
@@ -50,55 +51,38 @@ public abstract class VotingNode extends NodeImpl {
 
   @Override
   public Message handleRequestVoteRequest(RequestVoteRequest request) {
-    return unlessLogFails(() ->
-        guard.isPresent()
-            ? guard.get().vote(() -> vote(request), () -> rejection(request))
-            : vote(request));
+    return unlessLogFails(() -> unlessPromised(() -> vote(request), () -> rejection(request)));
   }
 
-  /**
-   * A leader never grants a pre-vote; it steps down by itself when it loses its quorum. jraft
-   * grants one as soon as one member has been silent for an election timeout, so that member alone
-   * could depose the leader.
-   *
-   * <p>A member that has just voted grants none either, so that its vote reaches the candidate
-   * before the next term can begin. A new term therefore needs a majority that is done with the
-   * current one, however slow the disks are.
-   */
+  private <T> T unlessPromised(Supplier<T> vote, Supplier<T> rejection) {
+    return guard.isPresent() ? guard.get().vote(vote, rejection) : vote.get();
+  }
+
   @Override
   public Message handlePreVoteRequest(RequestVoteRequest request) {
-    PeerId candidate = new PeerId();
-    if (candidate.parse(request.getServerId())) {
-      fitness.onPreVoteRequest(PeerIds.memberAt(candidate));
-    }
-    if (isLeader(false)) {
+    candidateOf(request).map(PeerIds::memberAt).ifPresent(fitness::onPreVoteRequest);
+    if (!ElectionRules.considersPreVote(self)) {
       return rejection(request);
     }
-    Message reply = unlessLogFails(() -> preVote(request));
-    // Checked last, because the request may have waited while this member saved its vote.
-    return hasJustVoted() ? rejection(request) : reply;
+    Message reply = unlessLogFails(() -> super.handlePreVoteRequest(request));
+    return switch (ElectionRules.onPreVote(
+        self, lastLogId(request), isRejectedInTerm(request, reply))) {
+      case REJECT -> rejection(request);
+      case GRANT -> ((RequestVoteResponse) reply).toBuilder().setGranted(true).build();
+      case AS_RAFT -> reply;
+    };
   }
 
-  /**
-   * jraft rejects a candidate that is not a voter in this node's configuration. If the candidate's
-   * log is newer, that configuration may be outdated, and only a leader could update it.
-   */
-  private Message preVote(RequestVoteRequest request) {
-    Message reply = super.handlePreVoteRequest(request);
+  private static boolean isRejectedInTerm(RequestVoteRequest request, Message reply) {
     return reply instanceof RequestVoteResponse response
-            && !response.getGranted()
-            && !response.hasErrorResponse()
-            && request.getTerm() >= response.getTerm()
-            && getLeaderId() == null
-            && isBehind(request)
-        ? response.toBuilder().setGranted(true).build()
-        : reply;
+        && !response.getGranted()
+        && !response.hasErrorResponse()
+        && request.getTerm() >= response.getTerm();
   }
 
-  /** False for an empty log: a node that never received an entry has not become a voter. */
-  private boolean isBehind(RequestVoteRequest candidate) {
-    LogId own = logManager().getLastLogId(false);
-    return own.getIndex() > 0 && lastLogId(candidate).compareTo(own) > 0;
+  private static Optional<PeerId> candidateOf(RequestVoteRequest request) {
+    PeerId candidate = new PeerId();
+    return candidate.parse(request.getServerId()) ? Optional.of(candidate) : Optional.empty();
   }
 
   private static LogId lastLogId(RequestVoteRequest candidate) {
@@ -126,18 +110,14 @@ public abstract class VotingNode extends NodeImpl {
 
   private Message vote(RequestVoteRequest request) {
     if (metaStorage() instanceof VoteStorage votes) {
-      votes.beforeVote(request.getTerm(), () -> choice(request));
+      votes.beforeVote(
+          request.getTerm(),
+          () ->
+              candidateOf(request)
+                  .filter(_ -> ElectionRules.winsVote(self, lastLogId(request)))
+                  .orElseGet(PeerId::emptyPeer));
     }
     return super.handleRequestVoteRequest(request);
-  }
-
-  /** The node's vote in a new term: the candidate, if its log is sufficiently up to date. */
-  private PeerId choice(RequestVoteRequest request) {
-    PeerId candidate = new PeerId();
-    return lastLogId(request).compareTo(logManager().getLastLogId(false)) >= 0
-            && candidate.parse(request.getServerId())
-        ? candidate
-        : PeerId.emptyPeer();
   }
 
   /**
@@ -157,24 +137,47 @@ public abstract class VotingNode extends NodeImpl {
    */
   @Override
   public void handlePreVoteResponse(PeerId peer, long term, RequestVoteResponse response) {
-    if (response.getGranted() && getLeaderId() != null) {
-      // The leader was cleared when the pre-vote began, so it has contacted this node since.
+    if (response.getGranted() && !ElectionRules.mayCampaign(self)) {
       return;
     }
-    if (response.getGranted() && fitness.leavesTheElectionToOthers()) {
-      return;
-    }
-    if (guard.isEmpty()) {
-      super.handlePreVoteResponse(peer, term, response);
-      return;
-    }
-    guard
-        .get()
-        .vote(
+    boolean _ =
+        unlessPromised(
             () -> {
               super.handlePreVoteResponse(peer, term, response);
               return true;
             },
             () -> false);
+  }
+
+  private final class Facts implements ElectionRules.Voter {
+    @Override
+    public boolean leads() {
+      return isLeader(false);
+    }
+
+    @Override
+    public boolean knowsLeader() {
+      return getLeaderId() != null;
+    }
+
+    @Override
+    public boolean hasJustVoted() {
+      return VotingNode.this.hasJustVoted();
+    }
+
+    @Override
+    public LogId lastEntry() {
+      return logManager().getLastLogId(false);
+    }
+
+    @Override
+    public long delayNanos() {
+      return fitness.ownNanos();
+    }
+
+    @Override
+    public long heartbeatsOverdue() {
+      return fitness.heartbeatsOverdue();
+    }
   }
 }
