@@ -22,6 +22,8 @@ import io.replistore.core.internal.store.members.MemberChange;
 import io.replistore.raft.internal.common.wire.PeerCall;
 import io.replistore.raft.internal.control.membership.change.MembershipLeader;
 import io.replistore.raft.internal.control.membership.plan.MembershipController;
+import io.replistore.raft.internal.io.jraft.node.GuardedNode;
+import io.replistore.raft.internal.io.jraft.node.Handover;
 import java.io.File;
 import java.nio.file.Files;
 import java.util.List;
@@ -261,6 +263,21 @@ class ArchitectureTest {
             INTERNAL + ".control.repair",
             "java.util.function.BiConsumer<%1$s, %2$s> start = %1$s::change;"
                 .formatted(MembershipLeader.class.getName(), MemberChange.class.getName())));
+  }
+
+  /** A transfer that is not prepared stalls while the voters keep their promises to the leader. */
+  @Test
+  void leadership_isTransferredOnlyByHandover() {
+    ARCHITECTURE.check(
+        noClasses()
+            .that()
+            .doNotBelongToAnyOf(Handover.class, GuardedNode.class)
+            .should()
+            .accessTargetWhere(target(nameMatching("transferLeadershipTo"))),
+        Violation.member(
+            INTERNAL + ".control.health",
+            "void run(%s node) { node.transferLeadershipTo(null); }"
+                .formatted(GuardedNode.class.getName())));
   }
 
   @Test

@@ -413,14 +413,9 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
             : new StoreClosedException());
   }
 
-  /**
-   * Prepares the shutdown of a leader that has not handed over. Its Raft node will ask another
-   * member to start an election, which that member can only win once the leader lease promises have
-   * been released.
-   */
   private void leave() {
     if (!environment.gate().isEnded()) {
-      requests.transfer().prepareAndWait();
+      requests.handover().beforeShutdown();
     }
   }
 

@@ -4,16 +4,21 @@ import static io.replistore.raft.ChangingCluster.id;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.replistore.api.cluster.MemberId;
 import io.replistore.api.kv.GetResult;
 import io.replistore.core.OwnThread;
 import io.replistore.core.internal.store.members.Incarnation;
 import io.replistore.raft.ChangingCluster;
 import io.replistore.raft.internal.io.jraft.PeerIds;
+import io.replistore.raft.internal.io.jraft.node.Handover;
+import io.replistore.raft.internal.io.jraft.node.Transfers;
 import io.replistore.raft.shaded.alipay.sofa.jraft.ReplicatorGroup;
 import io.replistore.raft.shaded.alipay.sofa.jraft.util.ThreadId;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -65,8 +70,10 @@ class BusyReplicatorTest {
     try (ChangingCluster cluster = ChangingCluster.calm(root, "a", "b", "c")) {
       RaftMember leader = cluster.member(cluster.leader());
       leader.store().kv().put("k", "v");
+      Handover.Prepared prepared = Transfers.of(leader.node().get());
+      List<MemberId> voters = Stream.of("a", "b", "c").map(MemberId::of).toList();
 
-      assertThat(whileSending(cluster, leader, leader.node().get()::transfer)).isTrue();
+      assertThat(whileSending(cluster, leader, () -> prepared.transferToAnyOf(voters))).isTrue();
     }
   }
 }

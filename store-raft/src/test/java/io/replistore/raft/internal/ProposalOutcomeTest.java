@@ -10,6 +10,7 @@ import io.replistore.raft.ChangingCluster;
 import io.replistore.raft.internal.common.context.RaftPort;
 import io.replistore.raft.internal.io.jraft.node.JRaftNode;
 import io.replistore.raft.internal.io.jraft.node.JRaftPort;
+import io.replistore.raft.internal.io.jraft.node.Transfers;
 import io.replistore.raft.shaded.alipay.sofa.jraft.Status;
 import io.replistore.raft.shaded.alipay.sofa.jraft.error.RaftError;
 import java.nio.ByteBuffer;
@@ -94,7 +95,7 @@ class ProposalOutcomeTest {
     assertThat(propose(term).result()).as("a closed node").isEqualTo("retry");
 
     port.connect(leader);
-    assertThat(leader.transferLeadershipTo(id(follower))).isTrue();
+    assertThat(Transfers.of(leader).transferTo(id(follower))).isTrue();
     assertThat(propose(term).result()).as("a transfer").isEqualTo("retry");
   }
 

@@ -9,7 +9,9 @@ import io.replistore.core.OwnThread;
 import io.replistore.raft.ChangingCluster;
 import io.replistore.raft.internal.io.jraft.node.GuardedNode;
 import io.replistore.raft.internal.io.jraft.node.JRaftNode;
+import io.replistore.raft.internal.io.jraft.node.Transfers;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.Lock;
 import java.util.stream.Stream;
@@ -39,7 +41,7 @@ class TransferTargetTest {
       cluster.kill(killed);
       await().until(() -> !node.followers().isResponding(id(killed)));
 
-      assertThat(node.transfer()).isTrue();
+      assertThat(Transfers.of(node).transferToAnyOf(List.of(id(killed), id(next)))).isTrue();
       await().until(() -> cluster.get(next).status().role() == Role.LEADER);
     }
   }

@@ -102,7 +102,8 @@ public final class ControlPlane implements ControlLoop.Round {
     loop = new ControlLoop(context, base.threads().control(), this);
     start = new MemberStart(context, base, peers, launcher, loop::react);
     collector = new PeerReportCollector(context, prober);
-    replication = new JRaftReplication(node, requests.transfer(), this::proposeNoOp);
+    replication =
+        new JRaftReplication(node, context.members(), requests.handover(), this::proposeNoOp);
     membership =
         new MembershipService(
             context, base, requests, node, prober, clusterId, loop, replication, this::proposeNoOp);

@@ -63,7 +63,7 @@ final class HealthService {
     this.space = space;
     stalls = new StallDetector(context.ticker(), node, this::appliedElsewhere);
     watchdog = new ReplicationWatchdog(context, prober, replication);
-    resignation = new Resignation(context, node, requests.transfer());
+    resignation = new Resignation(context, node, requests.handover());
     slowDisk = new SlowDiskCheck(context, node::syncTimes, node.fitness());
     slowNetwork = new SlowNetworkCheck(context, peers);
     readiness =

@@ -20,7 +20,6 @@ import io.replistore.raft.internal.common.context.MemberClock;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.leaderlease.LeaderLease;
-import io.replistore.raft.internal.common.leaderlease.LeadershipTransfer;
 import io.replistore.raft.internal.common.leaderlease.VoteGuard;
 import io.replistore.raft.internal.common.wire.CommitPoint;
 import io.replistore.raft.internal.data.leader.LeaderRequests;
@@ -32,6 +31,7 @@ import io.replistore.raft.internal.data.read.RaftReadBarrier;
 import io.replistore.raft.internal.io.jraft.AppliedEntry;
 import io.replistore.raft.internal.io.jraft.PeerIds;
 import io.replistore.raft.internal.io.jraft.node.GuardedNode;
+import io.replistore.raft.internal.io.jraft.node.Handover;
 import io.replistore.raft.internal.io.jraft.node.JRaftNode;
 import io.replistore.raft.internal.io.jraft.node.JRaftPort;
 import io.replistore.raft.internal.io.jraft.timer.AdaptiveElectionTimeout;
@@ -59,7 +59,7 @@ public final class RequestServices implements Proposer, ReadBarrier, LeaseAuthor
   private final LeaderRequests leaderRequests;
   private final LeaseLeader leases;
   private final Optional<VoteGuard> guard;
-  private final LeadershipTransfer transfer;
+  private final Handover handover;
   private final CommitAnnouncer announcer;
   private final Supplier<AppliedEntry> lastApplied;
 
@@ -117,7 +117,7 @@ public final class RequestServices implements Proposer, ReadBarrier, LeaseAuthor
         config.leaderLeaseReads()
             ? Optional.of(new VoteGuard(timing.ticker(), config.electionTimeout()))
             : Optional.empty();
-    transfer = new LeadershipTransfer(context, readLease, guard);
+    handover = new Handover(context, readLease, guard);
     announcer = new CommitAnnouncer(leadership, port, members, timing.ticker());
     lastApplied = () -> AppliedEntry.of(state.store().meta());
   }
@@ -138,8 +138,8 @@ public final class RequestServices implements Proposer, ReadBarrier, LeaseAuthor
     return leases;
   }
 
-  public LeadershipTransfer transfer() {
-    return transfer;
+  public Handover handover() {
+    return handover;
   }
 
   /** What the response to a forwarded write reports as committed; null without a node. */

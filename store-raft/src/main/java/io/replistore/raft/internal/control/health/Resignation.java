@@ -4,9 +4,9 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.api.internal.Log;
 import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.raft.internal.common.context.MemberContext;
-import io.replistore.raft.internal.common.leaderlease.LeadershipTransfer;
 import io.replistore.raft.internal.io.jraft.fitness.LeaderFitness;
 import io.replistore.raft.internal.io.jraft.fitness.Successor;
+import io.replistore.raft.internal.io.jraft.node.Handover;
 import io.replistore.raft.internal.io.jraft.node.JRaftNode;
 import io.replistore.raft.internal.io.jraft.node.MemberNode;
 import java.time.Duration;
@@ -30,7 +30,7 @@ public final class Resignation {
 
   private final MemberContext context;
   private final MemberNode node;
-  private final LeadershipTransfer handover;
+  private final Handover handover;
   private final AtomicBoolean isResigning = new AtomicBoolean();
 
   // The last attempt. Only changed by the holder of isResigning.
@@ -38,7 +38,7 @@ public final class Resignation {
   private volatile long attemptedNanos;
   private volatile long pauseNanos;
 
-  public Resignation(MemberContext context, MemberNode node, LeadershipTransfer handover) {
+  public Resignation(MemberContext context, MemberNode node, Handover handover) {
     this.context = context;
     this.node = node;
     this.handover = handover;
@@ -57,7 +57,7 @@ public final class Resignation {
       return;
     }
     List<Successor> fitter =
-        running.successors(context.members().voters()).stream()
+        running.followers().successors(context.members().voters()).stream()
             .filter(voter ->
                 voter.isFitterThan(own.nanos()) && running.followers().hasMatched(voter.id()))
             .toList();
@@ -75,7 +75,7 @@ public final class Resignation {
     int stranded = 0;
     for (MemberId id : voters) {
       if (!id.equals(context.members().self())
-          && running.asSuccessor(id).isFitterThan(own.nanos())) {
+          && running.followers().asSuccessor(id).isFitterThan(own.nanos())) {
         // A hung read of this leader's log or snapshot keeps a healthy voter from acknowledging.
         boolean responds = running.followers().isResponding(id);
         if (responds && !running.followers().needsSnapshot(id)) {
@@ -103,8 +103,7 @@ public final class Resignation {
             own.cause(),
             TimeUnit.NANOSECONDS.toMillis(own.nanos()));
       }
-      handover.prepareAndWait(term);
-      resign(running, term, fitter, isRetry);
+      resign(handover.prepareAndWait(running, term), running, term, fitter, isRetry);
     } finally {
       pauseNanos =
           Math.min(
@@ -121,17 +120,22 @@ public final class Resignation {
    * first entry of its term, and a transfer times out if this member cannot read the missing
    * entries. An election needs neither, but only helps if another member can win it.
    */
-  private void resign(JRaftNode running, long term, List<Successor> fitter, boolean isRetry) {
+  private void resign(
+      Handover.Prepared prepared,
+      JRaftNode running,
+      long term,
+      List<Successor> fitter,
+      boolean isRetry) {
     Successor best = fitter.getFirst();
     boolean canAnotherWin =
         best.entriesMissing() == 0 || fitter.size() > context.members().voters().size() / 2;
     boolean isTransferring =
         !(isRetry && canAnotherWin)
-            && running.transferToAnyOf(fitter.stream().map(Successor::id).toList());
+            && prepared.transferToAnyOf(fitter.stream().map(Successor::id).toList());
     // Another transfer or a membership change gets the time until the retry to end.
     boolean mayElect = isRetry || (running.isLeading() && !context.leadership().view().isLeading());
     if (!isTransferring && canAnotherWin && mayElect && running.node().leadingTerm() == term) {
-      running.startElectionAt(best.id());
+      prepared.startElectionAt(best.id());
     }
   }
 }

@@ -2,6 +2,7 @@ package io.replistore.raft.internal.io.jraft;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.raft.internal.common.context.Members;
+import io.replistore.raft.internal.io.jraft.fitness.Successor;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.NodeImpl;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.Replicator;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.PeerId;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,11 +26,17 @@ public final class FollowerProgress {
   private final NodeImpl node;
   private final Members members;
   private final LongSupplier learnerTimeoutMillis;
+  private final ToLongFunction<MemberId> delayNanos;
 
-  public FollowerProgress(NodeImpl node, Members members, LongSupplier learnerTimeoutMillis) {
+  public FollowerProgress(
+      NodeImpl node,
+      Members members,
+      LongSupplier learnerTimeoutMillis,
+      ToLongFunction<MemberId> delayNanos) {
     this.node = node;
     this.members = members;
     this.learnerTimeoutMillis = learnerTimeoutMillis;
+    this.delayNanos = delayNanos;
   }
 
   public @Nullable ThreadId replicatorOf(MemberId id) {
@@ -81,6 +89,20 @@ public final class FollowerProgress {
   public long entriesMissingAt(MemberId id) {
     long acknowledged = acknowledgedIndex(PeerIds.of(members, id));
     return Math.max(0, node.logManager().getLastLogIndex() - acknowledged);
+  }
+
+  /** The {@code voters} that respond to this leader, best first. */
+  public List<Successor> successors(List<MemberId> voters) {
+    return voters.stream()
+        .filter(id -> !id.equals(members.self()) && isResponding(id))
+        .map(this::asSuccessor)
+        .sorted(Successor.BEST_FIRST)
+        .toList();
+  }
+
+  /** What this leader has last learned about {@code voter}. */
+  public Successor asSuccessor(MemberId voter) {
+    return new Successor(voter, delayNanos.applyAsLong(voter), entriesMissingAt(voter));
   }
 
   /** Whether a reachable follower still needs entries that the next snapshot would truncate. */

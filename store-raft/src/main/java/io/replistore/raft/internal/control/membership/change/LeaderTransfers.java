@@ -55,11 +55,11 @@ public record LeaderTransfers(
     }
     // This may block on the node's lock, which the clock and response handlers must not.
     return requests
-        .transfer()
-        .prepare()
+        .handover()
+        .prepare(running)
         .thenApplyAsync(
-            ready -> {
-              if (!running.transferLeadershipTo(target)) {
+            prepared -> {
+              if (!prepared.transferTo(target)) {
                 throw new UnavailableException("the leader cannot transfer leadership now");
               }
               return acknowledgement();
@@ -78,8 +78,7 @@ public record LeaderTransfers(
       return;
     }
     long term = running.node().currentTerm();
-    requests.transfer().prepareAndWait();
-    if (running.transferToAnyOf(connectedVoters())) {
+    if (requests.handover().prepareAndWait(running).transferToAnyOf(connectedVoters())) {
       NodeProgress progress = running.progress();
       Deadline deadline = context.timing().deadline(HAND_OVER_MAX);
       while (progress.termOf(progress.committedIndex()) <= term
@@ -103,7 +102,7 @@ public record LeaderTransfers(
 
   /** Releases this member from its promise to the leader of {@code term}. */
   public Outcome release(long term) {
-    requests.transfer().onReleased(term);
+    requests.handover().onReleased(term);
     return acknowledgement();
   }
 

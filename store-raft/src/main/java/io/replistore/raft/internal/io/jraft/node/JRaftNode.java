@@ -19,7 +19,6 @@ import io.replistore.raft.internal.io.jraft.NodeProgress;
 import io.replistore.raft.internal.io.jraft.PeerIds;
 import io.replistore.raft.internal.io.jraft.commit.CommitNotices;
 import io.replistore.raft.internal.io.jraft.election.CrashFailover;
-import io.replistore.raft.internal.io.jraft.fitness.Successor;
 import io.replistore.raft.internal.io.jraft.read.ReadIndex;
 import io.replistore.raft.internal.io.jraft.timer.RaftTimers;
 import io.replistore.raft.shaded.alipay.sofa.jraft.StateMachine;
@@ -89,7 +88,8 @@ public final class JRaftNode implements AutoCloseable {
     this.node = node;
     this.inbox = new NodeInbox(node);
     this.members = members;
-    followers = new FollowerProgress(node, members, node::learnerTimeoutMs);
+    followers =
+        new FollowerProgress(node, members, node::learnerTimeoutMs, node.fitness()::nanosOf);
     notices = new CommitNotices(node, members, followers, around.notices);
     String prefix = "replistore-" + members.self() + "-";
     // Each member's responses stay on one of them, so a stalled replicator cannot occupy both.
@@ -206,41 +206,6 @@ public final class JRaftNode implements AutoCloseable {
     return members.isVoter() ? Role.FOLLOWER : Role.LEARNER;
   }
 
-  /**
-   * Starts a leadership transfer to the best of the {@link #successors}; returns whether the
-   * transfer started.
-   */
-  public boolean transfer() {
-    return transferToAnyOf(members.voters());
-  }
-
-  /** Like {@link #transfer}, but only to one of {@code voters}. */
-  public boolean transferToAnyOf(List<MemberId> voters) {
-    return node.canLock()
-        && successors(voters).stream().map(Successor::id).anyMatch(this::transferLeadershipTo);
-  }
-
-  /** The {@code voters} that respond to this leader, best first. Never blocks. */
-  public List<Successor> successors(List<MemberId> voters) {
-    return voters.stream()
-        .filter(id -> !id.equals(members.self()) && followers.isResponding(id))
-        .map(this::asSuccessor)
-        .sorted(Successor.BEST_FIRST)
-        .toList();
-  }
-
-  /** What this leader has last learned about {@code voter}. Never blocks. */
-  public Successor asSuccessor(MemberId voter) {
-    return new Successor(voter, node.fitness().nanosOf(voter), followers.entriesMissingAt(voter));
-  }
-
-  /** See {@link GuardedNode#startElectionAt}. */
-  public void startElectionAt(MemberId id) {
-    if (followers.canLockReplicator(id)) {
-      node.startElectionAt(peerId(id));
-    }
-  }
-
   public void onTable(RaftStoreConfig config) {
     JRaftOptions.share(node.getRaftOptions(), config, members);
     node.setVoter(members.isVoter());
@@ -305,11 +270,6 @@ public final class JRaftNode implements AutoCloseable {
   /** Whether the node is fetching or loading the leader's snapshot. Never blocks. */
   public boolean isInstallingSnapshot() {
     return node.snapshotExecutor() != null && node.snapshotExecutor().isInstallingSnapshot();
-  }
-
-  /** Starts a leadership transfer to {@code id}; returns whether the transfer started. */
-  public boolean transferLeadershipTo(MemberId id) {
-    return followers.canLockReplicator(id) && node.transferLeadershipTo(peerId(id)).isOk();
   }
 
   /** Shuts down the node; returns when its files are closed. */

@@ -1,8 +1,8 @@
 package io.replistore.raft.internal.io.jraft.node;
 
 import io.replistore.api.cluster.MemberId;
+import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.context.ReplicationControl;
-import io.replistore.raft.internal.common.leaderlease.LeadershipTransfer;
 import io.replistore.raft.shaded.alipay.sofa.jraft.Closure;
 import io.replistore.raft.shaded.alipay.sofa.jraft.ReplicatorGroup;
 import io.replistore.raft.shaded.alipay.sofa.jraft.Status;
@@ -18,11 +18,11 @@ import org.jspecify.annotations.Nullable;
  * Restarts the replicators of a Raft node, for which jraft has no API.
  *
  * @param node supplies null until the node has started
- * @param handover lets the other members vote for another leader
+ * @param handover gives up leadership
  * @param emptyEntry proposes a no-op entry
  */
 public record JRaftReplication(
-    Supplier<@Nullable JRaftNode> node, LeadershipTransfer handover, Runnable emptyEntry)
+    Supplier<@Nullable JRaftNode> node, Members members, Handover handover, Runnable emptyEntry)
     implements ReplicationControl {
   @Override
   public long lastMissingAt(MemberId id) {
@@ -95,10 +95,8 @@ public record JRaftReplication(
   @Override
   public boolean transfer() {
     JRaftNode running = node.get();
-    if (running == null || !running.isLeading()) {
-      return false;
-    }
-    handover.prepareAndWait();
-    return running.transfer();
+    return running != null
+        && running.isLeading()
+        && handover.prepareAndWait(running).transferToAnyOf(members.voters());
   }
 }

@@ -1,4 +1,4 @@
-package io.replistore.raft.internal.common.leaderlease;
+package io.replistore.raft.internal.io.jraft.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,20 +6,22 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.raft.internal.common.context.FakeContext;
 import io.replistore.raft.internal.common.context.FakePort;
 import io.replistore.raft.internal.common.context.Members;
+import io.replistore.raft.internal.common.leaderlease.LeaderLease;
+import io.replistore.raft.internal.common.leaderlease.VoteGuard;
 import io.replistore.raft.internal.common.wire.PeerCall;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class LeadershipTransferTest {
+class HandoverTest {
   private static final MemberId A = MemberId.of("a");
   private static final MemberId B = MemberId.of("b");
 
   private final FakeContext context =
       new FakeContext(new Members("c", A, Map.of(A, "h:1", B, "h:2")));
   private final VoteGuard guard = new VoteGuard(context.ticker, FakeContext.ELECTION_TIMEOUT);
-  private final LeadershipTransfer transfer =
-      new LeadershipTransfer(
+  private final Handover handover =
+      new Handover(
           context.get(),
           new LeaderLease(
               context.leadership,
@@ -38,11 +40,11 @@ class LeadershipTransferTest {
   }
 
   @Test
-  void prepare_asLeader_releasesAllVotePromises() {
+  void release_asLeader_releasesAllVotePromises() {
     context.leadership.lead(3);
     promise(3);
 
-    var _ = transfer.prepare();
+    var _ = handover.release();
 
     assertThat(context.calls.last().kind()).isEqualTo(PeerCall.RELEASE);
     assertThat(context.calls.last().target()).isEqualTo(B);
@@ -50,12 +52,12 @@ class LeadershipTransferTest {
   }
 
   @Test
-  void prepare_leaderChangesMeanwhile_keepsPromisesToTheNewLeader() {
+  void release_leaderChangesMeanwhile_keepsPromisesToTheNewLeader() {
     context.leadership.lead(3);
     context.leadership.follow(B, 4);
     promise(4);
 
-    assertThat(transfer.prepare()).isCompleted();
+    assertThat(handover.release()).isCompleted();
 
     assertThat(context.calls.calls).isEmpty();
     assertThat(votes()).isFalse();
