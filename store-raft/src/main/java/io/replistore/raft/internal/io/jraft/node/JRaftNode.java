@@ -5,10 +5,7 @@ import io.replistore.api.cluster.Role;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreException;
-import io.replistore.api.internal.Log;
-import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.threads.DaemonThreads;
-import io.replistore.core.internal.common.time.Deadline;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.Members;
@@ -34,10 +31,8 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.AppendEntries
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexResponse;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.impl.AbstractClientService;
 import io.replistore.raft.shaded.alipay.sofa.jraft.util.RpcFactoryHelper;
-import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -47,9 +42,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A member's Raft node, from startup to complete shutdown. */
 public final class JRaftNode implements AutoCloseable {
-  private static final Log log = Slf4jLog.of(JRaftNode.class);
   private static final long CALLBACK_IDLE_SECONDS = 10;
-  private static final long JOIN_SECONDS_MAX = 30;
 
   private final GuardedNode node;
   private final NodeInbox inbox;
@@ -275,10 +268,11 @@ public final class JRaftNode implements AutoCloseable {
   /** Shuts down the node; returns when its files are closed. */
   @Override
   public void close() {
-    if (FailedNode.canShutDown(node)) {
-      shutDown();
+    if (NodeShutdown.canShutDown(node)) {
+      inbox.close();
+      isDrained = NodeShutdown.shutDown(node);
     } else {
-      FailedNode.close(node);
+      NodeShutdown.closeParts(node);
     }
     SharedExecutor.of(members.cluster()).remove(node.failures());
     timers.close();
@@ -291,36 +285,5 @@ public final class JRaftNode implements AutoCloseable {
    */
   public long durableIndexAtClose() {
     return isDrained && !progress().hasLogFailed() ? progress().durableIndex() : 0;
-  }
-
-  private void shutDown() {
-    // The node shuts these threads down but does not wait for them.
-    ExecutorService callbacks =
-        node.getRpcService() instanceof AbstractClientService client ? client.rpcExecutor() : null;
-    CountDownLatch ended = new CountDownLatch(1);
-    inbox.close();
-    node.shutdown(status -> ended.countDown());
-    Deadline deadline = Deadline.inRealTime(Duration.ofSeconds(JOIN_SECONDS_MAX));
-    boolean interrupted = false;
-    boolean isOver = false;
-    while (!isOver) {
-      // An interrupt must not end the wait, because the caller then closes what the node still
-      // uses.
-      try {
-        isOver = true;
-        isDrained = ended.await(deadline.leftNanos(), TimeUnit.NANOSECONDS);
-        if (!isDrained
-            || (callbacks != null
-                && !callbacks.awaitTermination(deadline.leftNanos(), TimeUnit.NANOSECONDS))) {
-          log.error("the Raft node did not shut down in time node={}", node.getNodeId());
-        }
-      } catch (InterruptedException e) {
-        interrupted = true;
-        isOver = false;
-      }
-    }
-    if (interrupted) {
-      Thread.currentThread().interrupt();
-    }
   }
 }
