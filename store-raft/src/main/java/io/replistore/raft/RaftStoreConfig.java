@@ -987,8 +987,8 @@ public final class RaftStoreConfig {
      *
      * <p>The member deletes {@code damaged} at once if the volume has less than twice its size
      * free. One of fewer than three voters stops instead of repairing itself. One of two voters
-     * waits for a repair if a third is expected: with {@link #voters} of 3 or more, or with a
-     * learner and at least three peers.
+     * first asks the other whether the cluster has grown: for one {@link #requestTimeout} while it
+     * opens, and otherwise for a minute.
      */
     public Builder selfRepair(boolean enabled) {
       selfRepair = enabled;

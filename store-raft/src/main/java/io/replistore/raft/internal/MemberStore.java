@@ -394,11 +394,6 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
   }
 
   @Override
-  public boolean hasLearners() {
-    return !assembly().members().learners().isEmpty();
-  }
-
-  @Override
   public CompletableFuture<PeerReports> collectReports() {
     return assembly().control().collector().collectReports();
   }

@@ -125,11 +125,6 @@ class OperationsRegressionTest {
     return cluster;
   }
 
-  private static void addLearner(SimulatedCluster cluster) {
-    String address = cluster.join("d", config -> config).address();
-    cluster.member("a").store().cluster().membership().addLearner(MemberId.of("d"), address);
-  }
-
   private static void restartDamaged(Simulation simulation, SimulatedMember member) {
     Internals.crash(member, /* losesPower= */ false);
     new DataFiles(simulation, member).delete("log/CURRENT");
@@ -137,14 +132,20 @@ class OperationsRegressionTest {
     simulation.sleep(TIMEOUT);
   }
 
+  /** Promotes d so late that the stored table of b has only the voters a and b. */
+  private static SimulatedCluster justPromoted(Simulation simulation, int peers) {
+    SimulatedCluster cluster = twoVoters(simulation, peers);
+    simulation.sleep(TABLE_FLUSH);
+    String address = cluster.join("d", config -> config).address();
+    ReplicatedStore store = cluster.member("a").store();
+    store.cluster().membership().add(MemberId.of("d"), address, TIMEOUT);
+    store.kv().put("k", "newest");
+    return cluster;
+  }
+
   @Test
   void reopen_damagedJustAfterAReplacement_repairsItself(Simulation simulation) {
-    SimulatedCluster cluster = twoVoters(simulation, 3);
-    addLearner(cluster);
-    simulation.sleep(TABLE_FLUSH);
-    cluster.member("a").store().cluster().membership().promote(MemberId.of("d"));
-    cluster.member("a").store().kv().put("k", "newest");
-    SimulatedMember b = cluster.member("b");
+    SimulatedMember b = justPromoted(simulation, 3).member("b");
 
     restartDamaged(simulation, b);
 
@@ -153,24 +154,30 @@ class OperationsRegressionTest {
   }
 
   @Test
-  void reopen_damagedAndTheLearnerIsNeverPromoted_reportsAFailure(Simulation simulation) {
-    SimulatedCluster cluster = twoVoters(simulation, 3);
-    addLearner(cluster);
-    simulation.sleep(TABLE_FLUSH);
+  void reopen_damagedWhileTheNewThirdVoterIsDown_repairsOnlyOnceItIsBack(Simulation simulation) {
+    SimulatedCluster cluster = justPromoted(simulation, 2);
     SimulatedMember b = cluster.member("b");
+    Internals.crash(b, /* losesPower= */ false);
+    cluster.member("d").stop();
+    simulation.sleep(Duration.ofSeconds(5)); // until a has stepped down
+    new DataFiles(simulation, b).delete("log/CURRENT");
+    b.restart();
+    simulation.sleep(TIMEOUT);
+    assertThatThrownBy(b::store).hasMessageContaining("the Raft log is missing");
 
-    restartDamaged(simulation, b);
-    simulation.sleep(Duration.ofMinutes(1));
+    cluster.member("d").restart();
+    b.restart();
+    simulation.sleep(TIMEOUT);
 
-    assertThat(b.store().status().failure()).isPresent();
-    assertThat(b.store().status().alarms()).contains(Alarm.CORRUPT);
-    assertThat(b.store().monitoring().repairs()).isZero();
+    assertThat(b.store().monitoring().repairs()).isOne();
+    assertThat(b.store().kv().get("k").utf8()).isEqualTo("newest");
   }
 
   @Test
   void reopen_damagedAmongTwoPeersAndALearner_stops(Simulation simulation) {
     SimulatedCluster cluster = twoVoters(simulation, 2);
-    addLearner(cluster);
+    String address = cluster.join("d", config -> config).address();
+    cluster.member("a").store().cluster().membership().addLearner(MemberId.of("d"), address);
 
     assertStopsIfDamaged(simulation, cluster.member("b"));
   }

@@ -96,7 +96,7 @@ final class RepairPolicy {
     if (names(cluster, member -> !hasFailed(member)).contains(now.self())) {
       return new Decision(Action.WAIT, "the leader still reports this member as running");
     }
-    List<MemberId> voters = names(cluster, member -> member.member().voter());
+    List<MemberId> voters = voters(cluster);
     List<MemberId> intact =
         names(cluster, member -> member.member().voter() && isIntact(member, cluster, now));
     if (intact.size() <= voters.size() / 2) {
@@ -108,6 +108,10 @@ final class RepairPolicy {
     return first.isEmpty()
         ? new Decision(Action.REPAIR, "the voters " + intact + " have the data")
         : new Decision(Action.YIELD, first + " must be repaired first");
+  }
+
+  static List<MemberId> voters(ClusterHealth cluster) {
+    return names(cluster, member -> member.member().voter());
   }
 
   private static List<MemberId> names(ClusterHealth cluster, Predicate<MemberHealth> test) {

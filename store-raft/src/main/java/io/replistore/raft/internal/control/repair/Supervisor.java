@@ -76,6 +76,9 @@ public final class Supervisor implements AutoCloseable {
   private final ReentrantLock restarting = new ReentrantLock();
   private final RepairHistory history;
 
+  /** The voters as a leader has last reported them during this suspension; otherwise empty. */
+  private volatile List<MemberId> reportedVoters = List.of();
+
   // Only used by the thread.
   private long epoch;
   private Duration spacePoll = SPACE_POLL_MIN;
@@ -87,8 +90,6 @@ public final class Supervisor implements AutoCloseable {
      * members.
      */
     List<MemberId> voters();
-
-    boolean hasLearners();
 
     CompletableFuture<PeerReports> collectReports();
 
@@ -207,9 +208,7 @@ public final class Supervisor implements AutoCloseable {
    * The cluster has moved on without this directory. Returns whether the member will repair itself.
    */
   public boolean onObsolete(MemberRemovedException removal) {
-    // Its table is outdated too, so the number of other voters in it says nothing. A sole voter may
-    // have acknowledged writes by itself.
-    boolean repairs = hasRepairsLeft() && !member.voters().equals(List.of(config.self()));
+    boolean repairs = mayRepair();
     if (repairs) {
       suspendAfterFailure(Event.REPLACE, removal);
     }
@@ -254,34 +253,26 @@ public final class Supervisor implements AutoCloseable {
     member.halt();
   }
 
-  private boolean mayRepair() {
-    return hasRepairsLeft() && mayHaveHealthyMajority();
-  }
-
-  private boolean hasRepairsLeft() {
-    return isEnabled && !history.isAtLimit();
-  }
-
   /**
-   * The table may be old or lost. A member that joins by discovery then knows no voter, and a
-   * replacement may have been between two steps. {@link RepairPolicy} decides from current reports.
+   * The table may be old or lost, so only the other voters know how many they are. A sole voter may
+   * have acknowledged writes by itself.
    */
+  private boolean mayRepair() {
+    return isEnabled && !history.isAtLimit() && !member.voters().equals(List.of(config.self()));
+  }
+
+  /** Whether waiting is useful. A member that joins by discovery may know no voter. */
   private boolean mayHaveHealthyMajority() {
     List<MemberId> voters = member.voters();
     return voters.isEmpty()
         || RepairPolicy.isPossible(config.self(), voters)
-        || (voters.size() == 2 && expectsThirdVoter());
-  }
-
-  /** The autopilot adds that voter by itself. Otherwise an operator may have promoted a learner. */
-  private boolean expectsThirdVoter() {
-    return config.voters().orElse(0) >= 3 || (config.peers().size() >= 3 && member.hasLearners());
+        || RepairPolicy.isPossible(config.self(), reportedVoters);
   }
 
   /**
    * Carries out {@code recovery}, and starts supervising. A member that is suspended by now gets
    * one request timeout, so that an application that exits on its first failed request cannot
-   * prevent the repair forever.
+   * prevent the repair forever. One of two voters then throws, unless a leader has reported more.
    */
   public void start(Optional<Runnable> recovery) {
     recovery.ifPresent(this::recover);
@@ -296,6 +287,9 @@ public final class Supervisor implements AutoCloseable {
           state.ticker().schedule(config.requestTimeout(), () -> over.complete(null));
       over.join();
       timer.cancel();
+      if (!mayHaveHealthyMajority()) {
+        throwIfDamaged();
+      }
     }
   }
 
@@ -385,6 +379,7 @@ public final class Supervisor implements AutoCloseable {
     if (!isEnabled) {
       throwIfDamaged(); // It was kept open for a recovery, and found just as the start ended.
     }
+    reportedVoters = List.of();
     long stopped = state.ticker().nanos();
     long yielding = stopped;
     String logged = "";
@@ -394,6 +389,7 @@ public final class Supervisor implements AutoCloseable {
       if (survey.isEmpty()) {
         continue;
       }
+      survey.get().leadersView().ifPresent(view -> reportedVoters = RepairPolicy.voters(view));
       Decision decision =
           RepairPolicy.decide(
               new Observation(
@@ -423,11 +419,11 @@ public final class Supervisor implements AutoCloseable {
     return Optional.empty();
   }
 
-  /** No majority has disproved an obsolete table that rules out a repair, so waiting is futile. */
+  /** Waiting is futile if no leader has disproved a table that rules out a repair. */
   private void onOverdue() {
-    if (!mayHaveHealthyMajority()
-        && lifecycle.availability().failure() instanceof MemberRemovedException removal) {
-      stop(Event.ABORT, removal);
+    StoreException cause = lifecycle.availability().failure();
+    if (cause != null && !mayHaveHealthyMajority()) {
+      stop(Event.ABORT, cause);
     } else {
       lifecycle.fire(Event.OVERDUE);
     }
