@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.kv.Op;
+import io.replistore.api.kv.TxnRequest;
 import io.replistore.core.NeedsProcesses;
 import io.replistore.simulator.ClusterOptions;
 import io.replistore.simulator.Internals;
@@ -17,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 
 /** Elections and resignations among members with slow disks, with default options. */
@@ -94,6 +97,27 @@ class SlowElectionTest {
       leader.disk().heal();
       simulation.sleep(Duration.ofSeconds(8));
     }
+  }
+
+  @Simulated(seeds = 2)
+  void oneEntry_takesSecondsOnAllMembers_movesTheLeadershipAtMostOnce(Simulation unused) {
+    start(3);
+    SimulatedMember leader = cluster.leader();
+    Op[] puts =
+        IntStream.range(0, 100)
+            .mapToObj(i -> Op.put("/old/" + i, "value", o -> o.ttl(Duration.ofHours(1))))
+            .toArray(Op[]::new);
+    long term = term(leader);
+    for (SimulatedMember member : cluster.members()) {
+      int millis = member == leader ? 100 : dice.oneOf(30, 40, 60);
+      Internals.slowDownColdReads(member, Duration.ofMillis(millis));
+    }
+
+    leader.call(() -> leader.store().async().txn(TxnRequest.when().then(puts)));
+    simulation.sleep(Duration.ofSeconds(20));
+
+    // The first leader takes longest, so that one resignation can pay.
+    assertThat(term(cluster.leader())).isLessThanOrEqualTo(term + 1);
   }
 
   @Simulated(seeds = 2)

@@ -48,7 +48,8 @@ public final class Resignation {
   public void check() {
     LeaderFitness.Finding own = node.fitness().now();
     JRaftNode running = node.get();
-    if (own.nanos() < LeaderFitness.UNFIT_NANOS || running == null) {
+    // The debt of one long entry lasts for seconds, and a successor cannot shorten a past wait.
+    if (own.nanos() < LeaderFitness.UNFIT_NANOS || !own.isOngoing() || running == null) {
       return;
     }
     long term = running.node().leadingTerm();
@@ -58,6 +59,7 @@ public final class Resignation {
     }
     List<Successor> fitter =
         running.followers().successors(context.members().voters()).stream()
+            .filter(voter -> running.node().fitness().hasReported(voter.id(), term))
             .filter(voter ->
                 voter.isFitterThan(own.nanos()) && running.followers().hasMatched(voter.id()))
             .toList();

@@ -4,6 +4,7 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.raft.internal.common.extensions.RaftExtensions;
 import io.replistore.raft.internal.io.jraft.fitness.LeaderFitness;
 import io.replistore.raft.internal.io.jraft.timer.AdaptiveElectionTimeout;
+import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
 import io.replistore.raft.shaded.protobuf.Message;
 import java.time.Duration;
 import java.util.List;
@@ -19,7 +20,7 @@ import java.util.function.LongSupplier;
  */
 public final class FitnessReports {
   private final AdaptiveElectionTimeout electionTimeout;
-  private final Map<MemberId, Long> delays = new ConcurrentHashMap<>();
+  private final Map<MemberId, Report> reports = new ConcurrentHashMap<>();
 
   /**
    * When each voter last asked this member for a pre-vote, or was reported to have asked a
@@ -31,6 +32,10 @@ public final class FitnessReports {
 
   /** When this member last exchanged a heartbeat, as a follower or as the leader. */
   private volatile long heartbeatNanos;
+
+  private record Report(long term, long delayNanos) {
+    static final Report NONE = new Report(0, 0);
+  }
 
   public FitnessReports(AdaptiveElectionTimeout electionTimeout) {
     this.electionTimeout = electionTimeout;
@@ -82,17 +87,19 @@ public final class FitnessReports {
   public void onResponse(MemberId member, Message response) {
     heartbeatNanos = electionTimeout.now();
     List<Long> found = RaftExtensions.DELAY.numbersIn(response);
-    if (found.isEmpty()) {
-      delays.remove(member);
-    } else {
-      delays.put(member, Math.max(0, found.getFirst()));
-    }
+    long term = response instanceof AppendEntriesResponse appended ? appended.getTerm() : 0;
+    reports.put(member, new Report(term, found.isEmpty() ? 0 : Math.max(0, found.getFirst())));
     for (String name : RaftExtensions.STRANDED.textsIn(response)) {
       onPreVoteRequest(MemberId.of(name));
     }
   }
 
   public long nanosOf(MemberId member) {
-    return delays.getOrDefault(member, 0L);
+    return reports.getOrDefault(member, Report.NONE).delayNanos();
+  }
+
+  /** Until then, the leader of {@code term} knows no delay of {@code member}, or an old one. */
+  public boolean hasReported(MemberId member, long term) {
+    return reports.getOrDefault(member, Report.NONE).term() == term;
   }
 }

@@ -62,12 +62,17 @@ public final class LeaderFitness {
   /**
    * A delay, and the cause that has contributed to it last.
    *
+   * @param isOngoing whether something waits now, instead of only earlier waits having added up
    * @param slowsAnyQuorum whether this member would also delay commits and elections as a follower
    * @param isHiddenByFollowers whether a leader can serve in spite of it, as long as its followers
    *     form a quorum
    */
   public record Finding(
-      long nanos, Cause cause, boolean slowsAnyQuorum, boolean isHiddenByFollowers) {}
+      long nanos,
+      Cause cause,
+      boolean isOngoing,
+      boolean slowsAnyQuorum,
+      boolean isHiddenByFollowers) {}
 
   private final Ticker ticker;
   private final Supplier<Progress> progress;
@@ -101,7 +106,7 @@ public final class LeaderFitness {
   @GuardedBy("this")
   private long stuckSinceNanos;
 
-  private volatile Finding measured = new Finding(0, Cause.APPLY, false, true);
+  private volatile Finding measured = new Finding(0, Cause.APPLY, false, false, true);
   private volatile long sampledNanos;
   private volatile boolean isSick;
   private volatile Optional<Cause> handicap = Optional.empty();
@@ -126,6 +131,7 @@ public final class LeaderFitness {
     return new Finding(
         Math.max(own.nanos(), UNFIT_NANOS),
         own.nanos() < UNFIT_NANOS ? other.get() : own.cause(),
+        true,
         own.slowsAnyQuorum() || other.get() == Cause.NETWORK,
         false);
   }
@@ -154,7 +160,9 @@ public final class LeaderFitness {
     Cause cause = delayNanos > measured.nanos() ? longest : measured.cause();
     boolean slowsAnyQuorum = writes.with(write, elapsed) >= Delay.LATE_NANOS;
     long exposedNanos = exposed.with(log.isFilling() ? wait : Math.max(apply, read), elapsed);
-    measured = new Finding(delayNanos, cause, slowsAnyQuorum, exposedNanos < UNFIT_NANOS);
+    boolean isOngoing = wait >= Delay.LATE_NANOS;
+    measured =
+        new Finding(delayNanos, cause, isOngoing, slowsAnyQuorum, exposedNanos < UNFIT_NANOS);
 
     long nextStep = log.work() + (log.applied() < log.committed() ? 1 : 0);
     long paused = pause.ageNanos(log.work(), nextStep, nanos);

@@ -23,6 +23,8 @@ class FitnessReportsTest {
     byte[] sent = delays.addOwn(plain).toByteArray();
     delays.onResponse(member, AppendEntriesResponse.parseFrom(sent));
     assertThat(delays.nanosOf(member)).isEqualTo(UNFIT_NANOS);
+    assertThat(delays.hasReported(member, 3)).isTrue();
+    assertThat(delays.hasReported(member, 4)).isFalse();
 
     delays.onResponse(member, plain);
     assertThat(delays.nanosOf(member)).isZero();

@@ -95,6 +95,16 @@ class LeaderFitnessTest {
   }
 
   @Test
+  void oneLargeEntry_hasBeenApplied_leavesADebtThatIsNotOngoing() {
+    written = ++last;
+    delayAfter(5, () -> steps += 100);
+    assertThat(fitness.now().isOngoing()).isTrue();
+
+    assertThat(delayAfter(1, this::keepUp)).isGreaterThan(UNFIT_NANOS);
+    assertThat(fitness.now().isOngoing()).isFalse();
+  }
+
+  @Test
   void applyWaitsForEachBatch_isSickHoweverLargeTheBatchesAre() {
     for (int i = 0; i < 8; i++) {
       delayAfter(1, () -> written = last += 1_000);
