@@ -10,8 +10,7 @@ import io.replistore.simulator.Simulated;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.SimulatedMember;
 import io.replistore.simulator.Simulation;
-import io.replistore.simulator.worker.Outcome;
-import io.replistore.simulator.worker.WorkerProcess;
+import io.replistore.simulator.campaign.PairedRuns.Measured;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,7 +19,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -30,11 +28,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Resignations must beat doing nothing. Each seed runs twice, once on a store whose leaders never
- * resign, and the test compares the time without puts.
- *
- * <p>By default, only a sample of the situations runs. {@code -Dreplistore.situations=REGEX}
- * chooses among all of them, and {@code -Dreplistore.seeds} sets the number of pairs for each.
+ * Resignations must beat doing nothing. The test compares the time without puts in {@link
+ * PairedRuns}, with that of a store whose leaders never resign.
  */
 @NeedsManySeeds
 class ResignationGainTest {
@@ -47,16 +42,14 @@ class ResignationGainTest {
               "+ false"));
 
   private static final String SAMPLE = "^(VERY_SLOW_SYNCS LEADER|SLOW_SYNCS LEADER_BESIDE_ONE)$";
-  private static final int SEEDS = Integer.getInteger("replistore.seeds", 3);
-  private static final long FIRST_SEED = Long.getLong("replistore.seed", 1);
+  private static final String GAPS = "seconds without puts";
 
   private static final List<Situation> SITUATIONS =
       Stream.of(Slowness.values())
           .flatMap(slowness -> Stream.of(Place.values()).map(at -> new Situation(slowness, at)))
           .toList();
 
-  private static WorkerProcess resigning;
-  private static WorkerProcess staying;
+  private static PairedRuns<Situation> pairs;
 
   /** Which of three voters are slow. "Beside one" means that the third voter is away. */
   private enum Place {
@@ -82,45 +75,24 @@ class ResignationGainTest {
     }
   }
 
-  /** The seconds without puts of the same seeds, with and without resignations. */
-  private record Runs(List<Double> with, List<Double> without) {
-    double cost() {
-      return mean(with) - mean(without);
-    }
-
-    /**
-     * Two runs are identical until a leader resigns, and differ by chance from then on. A bound
-     * from the variance of the differences would excuse a cost that is rare but large.
-     */
-    double spread() {
-      return 1 + mean(without) / 10;
-    }
-
-    private static double mean(List<Double> seconds) {
-      return seconds.stream().mapToDouble(run -> run).average().orElseThrow();
-    }
-  }
-
   @BeforeAll
   static void startWorkers(@TempDir Path classes) throws IOException {
-    resigning = new WorkerProcess();
-    staying = PlantedBugSearch.startWorker(NO_RESIGNATIONS, classes);
+    pairs = new PairedRuns<>(Scenario.class, SITUATIONS, NO_RESIGNATIONS, classes);
   }
 
   @AfterAll
   static void stopWorkers() {
-    Stream.of(resigning, staying).forEach(WorkerProcess::close);
+    pairs.close();
   }
 
   static Stream<Situation> situations() {
-    Pattern wanted = Pattern.compile(System.getProperty("replistore.situations", SAMPLE));
-    return SITUATIONS.stream().filter(situation -> wanted.matcher(situation.toString()).find());
+    return pairs.chosen(SAMPLE);
   }
 
   @ParameterizedTest
   @MethodSource("situations")
   void resignations_inAnySlowness_costNoMoreThanTheySave(Situation situation) {
-    Runs runs = compare(situation);
+    Measured runs = pairs.run(situation).of(GAPS);
 
     assertThat(runs.cost())
         .as("seconds without puts that resignations add")
@@ -131,32 +103,9 @@ class ResignationGainTest {
   @ParameterizedTest
   @EnumSource(names = {"SLOW_READS", "HUNG_SYNCS"})
   void resignations_onlyTheLeaderIsSlow_saveTime(Slowness slowness) {
-    Runs runs = compare(new Situation(slowness, Place.LEADER));
+    Measured runs = pairs.run(new Situation(slowness, Place.LEADER)).of(GAPS);
 
     assertThat(runs.cost()).isLessThan(-runs.spread());
-  }
-
-  private static Runs compare(Situation situation) {
-    Runs runs =
-        new Runs(secondsWithoutPuts(resigning, situation), secondsWithoutPuts(staying, situation));
-    System.out.printf(
-        "%-36s cost %+5.1f s, spread %4.1f s, %s%n", situation, runs.cost(), runs.spread(), runs);
-    return runs;
-  }
-
-  private static List<Double> secondsWithoutPuts(WorkerProcess worker, Situation situation) {
-    String test =
-        "[engine:junit-jupiter]/[class:%s]/[method:run(%s)]"
-            .formatted(Scenario.class.getName(), Simulation.class.getName());
-    List<Double> seconds = new ArrayList<>();
-    for (long round = FIRST_SEED; round < FIRST_SEED + SEEDS; round++) {
-      long seed = round * SITUATIONS.size() + SITUATIONS.indexOf(situation);
-      Outcome outcome = worker.run(test, seed, 30);
-      assertThat(outcome.failure()).as("the failure of seed %d", seed).isNull();
-      String result = outcome.output().replaceAll("(?s).*" + Scenario.RESULT + "(\\d+).*", "$1");
-      seconds.add(Long.parseLong(result) / 100 / 10.0);
-    }
-    return seconds;
   }
 
   /**
@@ -164,15 +113,13 @@ class ResignationGainTest {
    * stay up.
    */
   static class Scenario {
-    static final String RESULT = "milliseconds without puts: ";
-
     private final Map<String, Gaps> gaps = new HashMap<>();
     private Simulation simulation;
 
     @Simulated
     void run(Simulation started) {
       simulation = started;
-      Situation situation = SITUATIONS.get((int) (simulation.seed() % SITUATIONS.size()));
+      Situation situation = PairedRuns.situationOf(simulation, SITUATIONS);
       List<SimulatedMember> members = startWithLeaderFirst(situation);
       List<SimulatedMember> present = members.subList(0, situation.place.isOneAway ? 2 : 3);
       if (situation.place.isOneAway) {
@@ -181,7 +128,7 @@ class ResignationGainTest {
       simulation.sleep(Duration.ofSeconds(2));
       present.forEach(member -> gaps.put(member.name(), new Gaps(simulation)));
 
-      long round = simulation.seed() / SITUATIONS.size();
+      long round = PairedRuns.roundOf(simulation, SITUATIONS);
       members
           .subList(0, situation.place.slowMembers)
           .forEach(situation.slowness.fault(simulation, members, round));
@@ -193,8 +140,8 @@ class ResignationGainTest {
       simulation.sleep(Duration.ofSeconds(20));
 
       gaps.values().forEach(Gaps::end);
-      System.out.println(
-          RESULT + gaps.values().stream().mapToLong(one -> one.totalMillis).sum() / gaps.size());
+      long millis = gaps.values().stream().mapToLong(one -> one.totalMillis).sum() / gaps.size();
+      PairedRuns.report(GAPS, millis / 1_000.0);
       members.forEach(SimulatedMember::kill);
     }
 
