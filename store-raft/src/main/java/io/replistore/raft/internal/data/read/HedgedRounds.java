@@ -11,7 +11,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * <p>Hedging helps not only when messages are lost. A follower may not have acknowledged the newest
  * entry yet when the leader responds. If the round uses heartbeats, the follower then only learns
  * that the entry is committed from the leader's next message, which can take a whole heartbeat
- * interval. A second round makes the leader send that message immediately.
+ * interval. A second round makes the leader send that message immediately. A round may also wait
+ * for a promised entry, which a later round omits once the followers have declined.
  */
 final class HedgedRounds {
   /** After this long a follower begins another round. The delay doubles each time. */
@@ -60,11 +61,10 @@ final class HedgedRounds {
   private void check(long oldestBefore, Duration delay) {
     // Reset before checking, so that a round that starts afterwards is watched too.
     isCheckScheduled.set(false);
-    long oldest = reads.oldest();
-    if (oldest == WaitingReads.NONE || !rounds.isInFlight()) {
+    if (reads.count() == 0 || !rounds.isInFlight()) {
       return;
     }
-    if (oldest != oldestBefore) {
+    if (reads.isServed(oldestBefore)) {
       // The reads that wait now have come later, and get the full delay.
       checkAfter(firstDelay());
     } else {

@@ -149,10 +149,14 @@ final class ReadIndexRounds {
   /** Decides what follows {@code ended}: the next round now, a delayed retry, or nothing. */
   private synchronized @Nullable Round next(
       Round ended, boolean success, LeaderTracker.View requested) {
-    inFlight.remove(ended);
     if (success) {
       backoff.reset();
+      // The earlier rounds have no reads left, and may never end, so they must not delay the next.
+      while (inFlight.indexOf(ended) > 0) {
+        inFlight.removeFirst();
+      }
     }
+    inFlight.remove(ended);
     if (reads.count() == 0 || isInFlight() || isRetrying) {
       return null;
     }

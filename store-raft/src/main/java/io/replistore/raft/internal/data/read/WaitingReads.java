@@ -38,6 +38,9 @@ final class WaitingReads {
   private long newest = NONE;
 
   @GuardedBy("this")
+  private long lastServed = NONE;
+
+  @GuardedBy("this")
   private @Nullable StoreException rejection;
 
   private record Read(long number, Deadline deadline, CompletableFuture<Void> future) {}
@@ -81,8 +84,14 @@ final class WaitingReads {
     return newest;
   }
 
+  /** Whether a round has covered the read with this number. A timeout does not count. */
+  synchronized boolean isServed(long number) {
+    return number <= lastServed;
+  }
+
   /** Removes all reads up to number {@code last}; the caller completes them. */
   synchronized List<CompletableFuture<Void>> takeUpTo(long last) {
+    lastServed = Math.max(lastServed, last);
     List<CompletableFuture<Void>> served = new ArrayList<>();
     for (Read first = reads.peek(); first != null && first.number <= last; first = reads.peek()) {
       served.add(first.future);

@@ -138,6 +138,30 @@ class RaftReadBarrierTest {
   }
 
   @Test
+  void await_laterRoundHasOvertakenAHungOne_startsTheNextImmediately() {
+    leadership.lead(1);
+    CompletableFuture<Void> _ = barrier.await(TIMEOUT);
+    ticker.advance(HedgedRounds.LEADER_DELAY);
+    port.rounds.get(1).onRead(true);
+
+    CompletableFuture<Void> _ = barrier.await(TIMEOUT);
+
+    assertThat(port.rounds).hasSize(3);
+  }
+
+  @Test
+  void await_readsKeepTimingOutBehindAHungRound_startsAConcurrentOne() {
+    leadership.lead(1);
+
+    for (int i = 0; i < 3; i++) {
+      CompletableFuture<Void> _ = barrier.await(WaitingReads.SWEEP.multipliedBy(2));
+      ticker.advance(WaitingReads.SWEEP);
+    }
+
+    assertThat(port.rounds).hasSize(2);
+  }
+
+  @Test
   void await_roundsHang_limitsConcurrentRounds() {
     leadership.lead(1);
     CompletableFuture<Void> _ = barrier.await(TIMEOUT);
