@@ -6,13 +6,17 @@ import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.Term;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.coordination.Session;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.view.LiveView;
 import io.replistore.core.NeedsProcesses;
 import io.replistore.raft.internal.io.disk.ClosedDirectory;
+import io.replistore.simulator.Internals;
 import io.replistore.simulator.Simulated;
+import io.replistore.simulator.SimulatedCluster;
+import io.replistore.simulator.SimulatedMember;
 import io.replistore.simulator.Simulation;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The only voter is rolled back to a disk snapshot and repeats its term; a learner is not. */
+/** A majority is rolled back to disk snapshots and repeats its term; one other member is not. */
 @Simulated(seeds = 1)
 @NeedsProcesses
 class RolledBackVolumesTest {
@@ -108,6 +112,46 @@ class RolledBackVolumesTest {
 
       assertThat(session.isAlive()).isTrue();
     }
+  }
+
+  /** The follower was ahead of its leader once before, which must not explain a shorter log. */
+  @Test
+  void followerWithAnEarlyCommit_noticesTheShorterLogWithoutARequest() {
+    Simulation simulation = Simulation.current();
+    SimulatedCluster cluster = simulation.cluster(o -> o.config(c -> c.selfRepair(false)));
+    SimulatedMember leader = cluster.leader();
+    List<SimulatedMember> followers =
+        cluster.members().stream().filter(member -> member != leader).toList();
+    SimulatedMember survivor = followers.getFirst();
+    List<SimulatedMember> majority = List.of(leader, followers.getLast());
+    simulation.network().isolate(survivor);
+    majority.forEach(Internals::killProcess);
+    majority.forEach(member -> member.disk().takeSnapshot());
+    Term term = restart(majority);
+    simulation.network().heal();
+    cluster.awaitHealthy();
+    simulation.sleep(Duration.ofSeconds(2)); // Heartbeats negotiate the promises.
+    write(survivor.store(), "lost", 10);
+
+    simulation.network().isolate(survivor);
+    do {
+      majority.forEach(Internals::killProcess);
+      majority.forEach(member -> member.disk().rollBack());
+    } while (!restart(majority).equals(term));
+    Internals.onDamaged(survivor);
+    ReplicatedStore store = survivor.store();
+    simulation.network().heal();
+
+    await().until(() -> store.status().failure().isPresent());
+    assertThat(store.status().failure().orElseThrow()).hasMessageContaining("history differs");
+  }
+
+  private static Term restart(List<SimulatedMember> majority) {
+    majority.forEach(SimulatedMember::restart);
+    return await()
+        .atMost(Duration.ofMinutes(1))
+        .ignoreExceptions()
+        .until(() -> majority.getFirst().store().kv().get("price").header().term(), _ -> true);
   }
 
   /** Without new writes the voter's log is only shorter; with them it is longer, and different. */

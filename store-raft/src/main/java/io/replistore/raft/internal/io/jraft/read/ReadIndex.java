@@ -7,11 +7,11 @@ import io.replistore.raft.internal.io.jraft.AppliedEntry;
 import io.replistore.raft.internal.io.jraft.NodeProgress;
 import io.replistore.raft.internal.io.jraft.commit.HistoryGuard;
 import io.replistore.raft.shaded.alipay.sofa.jraft.Status;
-import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogId;
 import io.replistore.raft.shaded.alipay.sofa.jraft.error.LogEntryCorruptedException;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexRequest;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexResponse;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcResponseClosureAdapter;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
@@ -33,12 +33,17 @@ import org.jspecify.annotations.Nullable;
 public final class ReadIndex {
   private static final long NONE = -1;
 
+  /** Early commits put a busy follower ahead of its leader all the time. */
+  private static final Duration CHECK_PAUSE = Duration.ofSeconds(1);
+
   private final ReadingNode node;
   private final NodeProgress progress;
   private final Executor completer;
   private final Executor blocking;
   private final ReadIndexRequest request;
   private final AtomicBoolean isCheckingLeader = new AtomicBoolean();
+
+  private volatile long nextCheckNanos = System.nanoTime();
 
   /** Listeners waiting for an index to be applied. */
   @GuardedBy("itself")
@@ -66,13 +71,16 @@ public final class ReadIndex {
 
   /** Requests a read index only for {@link HistoryGuard} to check. Never blocks. */
   private void checkLeader() {
-    // After an early commit, this member is ahead of its leader for a moment.
-    LogId early = node.heldPromise().used();
-    boolean isExplained =
-        early.getTerm() == node.currentTerm() && early.getIndex() >= progress.committedIndex();
-    if (!isExplained && isCheckingLeader.compareAndSet(false, true)) {
-      queryLater(new Question(index -> isCheckingLeader.set(false)));
+    if (System.nanoTime() - nextCheckNanos >= 0 && isCheckingLeader.compareAndSet(false, true)) {
+      queryLater(new Question(this::onLeaderChecked));
     }
+  }
+
+  private void onLeaderChecked(long index) {
+    if (index != NONE) {
+      nextCheckNanos = System.nanoTime() + CHECK_PAUSE.toNanos();
+    }
+    isCheckingLeader.set(false);
   }
 
   /** See {@link io.replistore.raft.internal.common.context.RaftPort#readIndex}. */
