@@ -13,10 +13,9 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexResp
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcResponseClosureAdapter;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -33,8 +32,13 @@ import org.jspecify.annotations.Nullable;
 public final class ReadIndex {
   private static final long NONE = -1;
 
+  /** Fewer than the rounds that may be in flight, so that a further one can always begin. */
+  private static final int WAITING_MAX = 4;
+
   /** Early commits put a busy follower ahead of its leader all the time. */
   private static final Duration CHECK_PAUSE = Duration.ofSeconds(1);
+
+  private static final Comparator<Confirmed> BY_INDEX = Comparator.comparingLong(Confirmed::index);
 
   private final ReadingNode node;
   private final NodeProgress progress;
@@ -45,9 +49,11 @@ public final class ReadIndex {
 
   private volatile long nextCheckNanos = System.nanoTime();
 
-  /** Listeners waiting for an index to be applied. */
+  /** The rounds that wait for their index to be applied, in the order of that index. */
   @GuardedBy("itself")
-  private final NavigableMap<Long, List<ReadListener>> waiting = new TreeMap<>();
+  private final List<Confirmed> waiting = new ArrayList<>();
+
+  private record Confirmed(long index, ReadListener listener) {}
 
   /**
    * Calls listeners on {@code completer} when the current thread must not, and sends requests on
@@ -128,10 +134,24 @@ public final class ReadIndex {
   }
 
   private boolean mustWait(long index, ReadListener listener) {
+    Confirmed replaced = null;
     synchronized (waiting) {
-      return progress.appliedIndex() < index
-          && waiting.computeIfAbsent(index, key -> new ArrayList<>()).add(listener);
+      if (progress.appliedIndex() >= index) {
+        return false;
+      }
+      // An index that is only promised may never commit, and only a new round can learn that the
+      // promise was declined. So the highest one fails, and its reads wait for a later round. The
+      // lowest ones stay, or else a follower that lags would never finish a round.
+      if (waiting.size() >= WAITING_MAX && waiting.getLast().index() > progress.committedIndex()) {
+        replaced = waiting.removeLast();
+      }
+      waiting.add(new Confirmed(index, listener));
+      waiting.sort(BY_INDEX);
     }
+    if (replaced != null) {
+      replaced.listener().onRead(false);
+    }
+    return true;
   }
 
   /** Apply thread only. */
@@ -141,10 +161,9 @@ public final class ReadIndex {
       if (waiting.isEmpty()) {
         return;
       }
-      NavigableMap<Long, List<ReadListener>> applied =
-          waiting.headMap(progress.appliedIndex(), true);
-      applied.values().forEach(ready::addAll);
-      applied.clear();
+      while (!waiting.isEmpty() && waiting.getFirst().index() <= progress.appliedIndex()) {
+        ready.add(waiting.removeFirst().listener());
+      }
     }
     // One task per listener, so that one failure does not affect the others.
     ready.forEach(listener -> Tasks.executeOrRun(completer, () -> listener.onRead(true)));
