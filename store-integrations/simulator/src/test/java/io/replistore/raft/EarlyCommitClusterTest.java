@@ -20,6 +20,7 @@ import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.SimulatedMember;
 import io.replistore.simulator.Simulation;
 import io.replistore.simulator.campaign.StoreInternals;
+import io.replistore.simulator.device.World;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +33,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each test also fails if a member applies an entry that no majority has synced. */
 @Simulated(seeds = 1)
@@ -239,17 +242,97 @@ class EarlyCommitClusterTest {
     assertThat(timeOf(this::put)).isGreaterThan(LATE);
   }
 
+  /** The get either waits for the entry or precedes it, if the followers decline first. */
   @Test
-  void putAndGet_onlyTheLeaderHasSynced_wait() {
+  void put_onlyTheLeaderHasSynced_waitsAndIsNotRead() {
     start(3);
     slowDownSyncs(writer);
     slowDownSyncs(others.get(0));
+    Duration began = simulation.elapsed();
     CompletableFuture<Duration> put = begin(writer, store -> timeOf(this::put));
     simulation.sleep(ROUND_TRIP);
 
-    assertThat(timeOf(() -> others.get(0).store().kv().get("k")))
-        .isGreaterThan(LATE.minus(ROUND_TRIP));
+    if (others.get(0).store().kv().get("k").exists()) {
+      assertThat(simulation.elapsed().minus(began)).isGreaterThan(LATE);
+    }
     assertThat(put.join()).isGreaterThan(LATE);
+  }
+
+  @Test
+  void put_firstAfterAnIdlePeriod_takesOneRoundTrip() {
+    start(3);
+    slowDownSyncs(writer);
+    put();
+    simulation.sleep(LATE.multipliedBy(2));
+    Internals.delaySyncs(writer, () -> Duration.ZERO);
+    simulation.sleep(Duration.ofSeconds(10));
+
+    assertRoundTrips(1, timeOf(this::put));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void get_forwardedPutIsBehindABacklog_doesNotWaitForIt(boolean isItselfLarge) {
+    start(3);
+    for (SimulatedMember member : cluster.members()) {
+      World.current().fabric().link(leader.name(), member.name()).throttle(250_000);
+    }
+    var _ = (isItselfLarge ? writer : leader).store().async().kv().put("l", "v".repeat(1_000_000));
+    CompletableFuture<PutResult> put = begin(writer, store -> put());
+    simulation.sleep(LATE);
+
+    assertThat(timeOf(() -> leader.store().kv().get("k"))).isLessThan(LATE);
+    put.join();
+  }
+
+  @Test
+  void get_followersSyncSlowly_doesNotWaitForAPut() {
+    start(3);
+    slowDownSyncs(writer);
+    slowDownSyncs(others.get(0));
+    put();
+    simulation.sleep(LATE);
+    CompletableFuture<PutResult> put = begin(writer, store -> put());
+    simulation.sleep(DELAY.plusMillis(5));
+
+    assertRoundTrips(1, timeOf(() -> leader.store().kv().get("k")));
+    put.join();
+  }
+
+  /** A killed follower's connection closes at once, whereas a silent one needs a timeout. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void get_oneFollowerIsDownAndTheOtherOneStuck_isServed(boolean isSilent) {
+    start(3);
+    if (isSilent) {
+      simulation.network().isolate(others.get(0));
+      simulation.sleep(Duration.ofSeconds(1));
+    } else {
+      Internals.killProcess(others.get(0));
+      simulation.sleep(ROUND_TRIP);
+    }
+    Internals.delaySyncs(writer, () -> Duration.ofSeconds(10));
+    CompletableFuture<PutResult> put = begin(writer, store -> put());
+    simulation.sleep(ROUND_TRIP);
+
+    assertThat(timeOf(() -> leader.store().kv().get("k"))).isLessThan(LATE);
+    put.join();
+  }
+
+  /** One decline arrives so late that each member has started all the rounds that it may. */
+  @Test
+  void gets_waitBeforeTheFollowersDecline_areServed() {
+    start(3);
+    List.of(writer, others.get(0))
+        .forEach(follower -> Internals.delaySyncs(follower, () -> Duration.ofSeconds(10)));
+    simulation.network().delay(others.get(0), leader, LATE.multipliedBy(2), LATE.multipliedBy(2));
+    CompletableFuture<PutResult> put = begin(writer, store -> put());
+    simulation.sleep(ROUND_TRIP);
+
+    assertThat(beginEverywhere(store -> store.kv().get("k").exists()))
+        .extracting(CompletableFuture::join)
+        .containsOnly(false);
+    put.join();
   }
 
   @Test

@@ -53,7 +53,12 @@ public final class FollowerProgress {
         members.learners().contains(id)
             ? learnerTimeoutMillis.getAsLong()
             : node.getOptions().getElectionTimeoutMs();
-    return hasRespondedWithin(id, timeoutMillis);
+    return hasRespondedWithin(replicatorOf(id), timeoutMillis);
+  }
+
+  /** Like {@link #isResponding}, but allocates nothing. */
+  public boolean isVoterResponding(PeerId voter) {
+    return hasRespondedWithin(replicatorOf(voter), node.getOptions().getElectionTimeoutMs());
   }
 
   /** Whether a majority, which includes this member, has responded within {@code duration}. */
@@ -61,13 +66,14 @@ public final class FollowerProgress {
     List<MemberId> voters = members.voters();
     long responding =
         voters.stream()
-            .filter(id -> id.equals(members.self()) || hasRespondedWithin(id, duration.toMillis()))
+            .filter(id ->
+                id.equals(members.self())
+                    || hasRespondedWithin(replicatorOf(id), duration.toMillis()))
             .count();
     return responding > voters.size() / 2;
   }
 
-  private boolean hasRespondedWithin(MemberId id, long millis) {
-    ThreadId replicator = replicatorOf(id);
+  private static boolean hasRespondedWithin(@Nullable ThreadId replicator, long millis) {
     return replicator != null
         && Utils.monotonicMs() - Replicator.getLastRpcSendTimestamp(replicator) <= millis;
   }

@@ -230,12 +230,12 @@ public final class RaftRpcClient implements RpcClient {
     return usesLeaderLease ? checked : NoLeaseTag.addTo(checked);
   }
 
-  /** Sends {@code heartbeat} if {@code to} is connected, and wants no response. */
-  public void sendNotice(MemberId to, RpcRequests.AppendEntriesRequest heartbeat) {
-    if (!closed && !members.isolation().isOn()) {
-      peers.sendNotice(
-          to.name(), MessageType.APPEND, RaftExtensions.encode(heartbeat, clusterId.own().id()));
-    }
+  /** See {@link Peers#sendNotice}. */
+  public boolean sendNotice(MemberId to, RpcRequests.AppendEntriesRequest heartbeat) {
+    return !closed
+        && !members.isolation().isOn()
+        && peers.sendNotice(
+            to.name(), MessageType.APPEND, RaftExtensions.encode(heartbeat, clusterId.own().id()));
   }
 
   private void logSending(Endpoint to, RpcRequests.InstallSnapshotRequest offer) {

@@ -14,12 +14,14 @@ import io.replistore.raft.shaded.protobuf.Message;
 final class Acknowledgement extends RpcRequestClosure {
   private final CommittingNode node;
   private final LogId end;
+  private final long receivedNanos;
   private final RpcRequestClosure done;
 
   Acknowledgement(CommittingNode node, AppendEntriesRequest append, RpcRequestClosure done) {
     super(done.getRpcCtx());
     this.node = node;
     this.end = new LogId(append.getPrevLogIndex() + append.getEntriesCount(), append.getTerm());
+    this.receivedNanos = node.heldPromise().now();
     this.done = done;
   }
 
@@ -31,7 +33,7 @@ final class Acknowledgement extends RpcRequestClosure {
       done.run(new Status(RaftError.EIO, "The log cannot be written."));
     } else {
       done.sendResponse(response);
-      node.heldPromise().onAcknowledged(end);
+      node.heldPromise().onAcknowledged(end, receivedNanos);
       node.received().commitEarly(node.heldPromise().use());
     }
   }

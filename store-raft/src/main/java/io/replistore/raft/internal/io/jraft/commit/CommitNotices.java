@@ -8,20 +8,23 @@ import io.replistore.raft.internal.io.jraft.PeerIds;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogId;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.PeerId;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
-import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 
 /** Sends a leader's commit notices and promises, which are heartbeats that need no response. */
 public final class CommitNotices implements Promises.Followers {
+  /** One full batch of writes, which takes 100 ms on a link of 10 Mbit/s. */
+  private static final long BACKLOG_BYTES = 128 << 10;
+
   private final CommittingNode node;
   private final Members members;
   private final FollowerProgress followers;
-  private final BiConsumer<MemberId, AppendEntriesRequest> notices;
+  private final BiPredicate<MemberId, AppendEntriesRequest> notices;
 
   public CommitNotices(
       CommittingNode node,
       Members members,
       FollowerProgress followers,
-      BiConsumer<MemberId, AppendEntriesRequest> notices) {
+      BiPredicate<MemberId, AppendEntriesRequest> notices) {
     this.node = node;
     this.members = members;
     this.followers = followers;
@@ -39,20 +42,28 @@ public final class CommitNotices implements Promises.Followers {
         followers.acknowledgedIndex(peer) >= entry.index()
             && node.promises().wasSent(new LogId(entry.index(), entry.term()), peer);
     if (followers.hasMatched(to) && !hasCommitted) {
-      notices.accept(
-          to, notice(peer, entry.index(), entry.term()).setCommittedIndex(entry.index()).build());
+      boolean _ =
+          notices.test(
+              to,
+              notice(peer, entry.index(), entry.term()).setCommittedIndex(entry.index()).build());
     }
   }
 
+  /**
+   * A follower that is down or lags could neither use a promise nor decline it. Nor could one that
+   * must first receive a backlog, of which the promised entry itself may be a part.
+   */
   @Override
-  public long acknowledgedIndex(PeerId follower) {
-    return followers.acknowledgedIndex(follower);
+  public boolean isPrompt(PeerId follower, long committedIndex) {
+    return followers.isVoterResponding(follower)
+        && followers.acknowledgedIndex(follower) >= committedIndex - 1
+        && node.logManager().memoryBytes() < BACKLOG_BYTES;
   }
 
   /** A follower that does not know the tag takes this for a heartbeat that commits nothing. */
   @Override
-  public void promise(PeerId to, LogId entry) {
-    notices.accept(
+  public boolean promise(PeerId to, LogId entry) {
+    return notices.test(
         PeerIds.memberAt(to),
         PromiseTag.addTo(notice(to, entry.getIndex(), entry.getTerm()).setCommittedIndex(0)));
   }

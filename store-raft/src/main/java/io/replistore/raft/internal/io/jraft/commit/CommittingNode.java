@@ -49,7 +49,7 @@ public abstract class CommittingNode extends VotingNode {
     super(group, self, guard, new FitnessReports(electionTimeout));
     this.guard = guard;
     this.electionTimeout = electionTimeout;
-    this.heldPromise = new HeldPromise(electionTimeout::now, electionTimeout::heartbeatInterval);
+    this.heldPromise = new HeldPromise(electionTimeout::now);
   }
 
   /** The gaps between a learner's heartbeats say nothing about round trips. */
@@ -119,7 +119,15 @@ public abstract class CommittingNode extends VotingNode {
             && isConfirmation(response)
             && backpressure.wouldRejectResend(request)
         ? AppendBackpressure.busy()
-        : PromiseTag.addTo(fitness().addOwn(response), heldPromise.declineIfStuck());
+        : withPromiseTag(fitness().addOwn(response));
+  }
+
+  /** A response without the tag ends this follower's offer to take promises. */
+  private Message withPromiseTag(Message response) {
+    HeldPromise.Declined declined = heldPromise.declineIfStuck();
+    return declined == null && heldPromise.isSlow()
+        ? response
+        : PromiseTag.addTo(response, declined);
   }
 
   /** Returns the rejection, or null if {@code done} gets the response. */
@@ -198,7 +206,7 @@ public abstract class CommittingNode extends VotingNode {
     return received;
   }
 
-  public HeldPromise heldPromise() {
+  HeldPromise heldPromise() {
     return heldPromise;
   }
 

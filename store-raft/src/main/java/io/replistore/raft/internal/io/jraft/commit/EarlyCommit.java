@@ -14,7 +14,9 @@ import java.util.List;
  * acknowledgement what the leader will conclude on receiving it. The quorum is the one that Raft
  * counts anyway; only the member that learns of it first is another one.
  *
- * <p>In return, every read index of the leader must cover what the leader has promised.
+ * <p>In return, every read index of the leader must cover what the leader has promised. Reads thus
+ * wait for each promised entry, so the leader promises only what is about to commit: see {@link
+ * CommitNotices#isPrompt} and {@link HeldPromise#isSlow}.
  */
 final class EarlyCommit {
   private static final int VOTERS_MAX = 3;

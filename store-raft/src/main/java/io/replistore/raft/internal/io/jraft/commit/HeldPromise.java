@@ -4,7 +4,6 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogId;
 import java.time.Duration;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,8 +15,13 @@ import org.jspecify.annotations.Nullable;
  * only decides when the follower does so, and no safety depends on it.
  */
 public final class HeldPromise {
+  /** How long this follower's disk may delay reads. A healthy sync is much faster. */
+  static final Duration PATIENCE = Duration.ofMillis(20);
+
+  /** How long a slow sync counts if no other one follows. */
+  static final Duration MEMORY = Duration.ofSeconds(5);
+
   private final LongSupplier nanos;
-  private final Supplier<Duration> patience;
 
   @GuardedBy("this")
   private LogId acknowledged = new LogId();
@@ -35,7 +39,10 @@ public final class HeldPromise {
   @GuardedBy("this")
   private @Nullable Declined declined;
 
-  private volatile LogId used = new LogId();
+  @GuardedBy("this")
+  private LogId used = new LogId();
+
+  private volatile long slowUntilNanos;
 
   /**
    * This process has not used the promises of {@code term} from {@code first} to {@code last}, and
@@ -47,10 +54,13 @@ public final class HeldPromise {
     }
   }
 
-  /** {@code patience} is how long a promise may stay unused. */
-  HeldPromise(LongSupplier nanos, Supplier<Duration> patience) {
+  HeldPromise(LongSupplier nanos) {
     this.nanos = nanos;
-    this.patience = patience;
+    this.slowUntilNanos = now();
+  }
+
+  long now() {
+    return nanos.getAsLong();
   }
 
   /** The leader has promised {@code entry}. The promise may have overtaken the entry. */
@@ -58,14 +68,20 @@ public final class HeldPromise {
     if (entry.compareTo(newest) > 0) {
       if (firstUnused == 0 || entry.getTerm() != newest.getTerm()) {
         firstUnused = entry.getIndex();
-        firstUnusedNanos = nanos.getAsLong();
+        firstUnusedNanos = now();
       }
       newest = entry;
     }
   }
 
-  /** This follower has synced an append up to {@code end}, and has acknowledged it in that term. */
-  synchronized void onAcknowledged(LogId end) {
+  /**
+   * This follower has synced an append up to {@code end}, and has acknowledged it in that term.
+   *
+   * @param receivedNanos when the append arrived
+   */
+  synchronized void onAcknowledged(LogId end, long receivedNanos) {
+    long now = now();
+    slowUntilNanos = now - receivedNanos < PATIENCE.toNanos() ? now : now + MEMORY.toNanos();
     acknowledged = end;
     if (declined != null && end.compareTo(new LogId(declined.last(), declined.term())) >= 0) {
       // The leader commits the declined entries with this acknowledgement.
@@ -87,9 +103,9 @@ public final class HeldPromise {
     return used;
   }
 
-  /** The newest entry that this follower may have committed before the leader. */
-  public LogId used() {
-    return used;
+  /** Whether the last sync was too slow for this follower to offer to take promises. */
+  boolean isSlow() {
+    return slowUntilNanos - now() > 0;
   }
 
   /**
@@ -98,7 +114,7 @@ public final class HeldPromise {
    * @return null unless this follower is stuck behind a promise that it has declined
    */
   synchronized @Nullable Declined declineIfStuck() {
-    if (firstUnused != 0 && nanos.getAsLong() - firstUnusedNanos >= patience.get().toNanos()) {
+    if (firstUnused != 0 && now() - firstUnusedNanos >= PATIENCE.toNanos()) {
       declined = new Declined(newest.getTerm(), firstUnused, newest.getIndex());
     }
     return declined;

@@ -12,11 +12,17 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The leader's side of an {@link EarlyCommit}: holds each promise until the leader has synced its
  * entry, and then remembers the promise for reads until it is committed or declined. Thread-safe.
+ *
+ * <p><b>Invariant.</b> The read index covers each promise that a follower may have used. A promise
+ * is recorded before it is sent, and dropped only on proof: its entry is committed, its follower
+ * has declined it, or it has never left this process. Estimates and time only decide whether a
+ * promise is made, and omitting one is always safe.
  */
 public final class Promises {
   /** The members whose last response to a heartbeat has offered to take promises. */
@@ -38,9 +44,11 @@ public final class Promises {
 
   /** The leader's connections. No call blocks. */
   public interface Followers {
-    long acknowledgedIndex(PeerId follower);
+    /** Whether {@code follower} is likely to acknowledge the leader's log within a round trip. */
+    boolean isPrompt(PeerId follower, long committedIndex);
 
-    void promise(PeerId follower, LogId entry);
+    /** Returns false only if {@code follower} can never receive this promise. */
+    boolean promise(PeerId follower, LogId entry);
   }
 
   Promises() {}
@@ -59,9 +67,13 @@ public final class Promises {
     }
   }
 
-  private synchronized void onDeclined(MemberId from, HeldPromise.Declined declined) {
-    sent.removeIf(promise ->
+  private void onDeclined(MemberId from, HeldPromise.Declined declined) {
+    drop(promise ->
         declined.covers(promise.entry()) && PeerIds.memberAt(promise.follower()).equals(from));
+  }
+
+  private synchronized void drop(Predicate<Promise> isUnusable) {
+    sent.removeIf(isUnusable);
     newest = sent.isEmpty() ? new LogId() : sent.getLast().entry();
   }
 
@@ -75,7 +87,9 @@ public final class Promises {
     Followers connected = followers;
     if (connected != null) {
       for (Promise due : takeDue(index, committedIndex, connected)) {
-        connected.promise(due.follower(), due.entry());
+        if (!connected.promise(due.follower(), due.entry())) {
+          drop(due::equals);
+        }
       }
     }
   }
@@ -86,9 +100,8 @@ public final class Promises {
     List<Promise> due = new ArrayList<>();
     while (!unsynced.isEmpty() && unsynced.getFirst().entry().getIndex() <= syncedIndex) {
       Promise promise = unsynced.removeFirst();
-      // A follower that is down or far behind could neither use the promise nor decline it.
       if (takers.contains(PeerIds.memberAt(promise.follower()))
-          && connected.acknowledgedIndex(promise.follower()) >= committedIndex - 1) {
+          && connected.isPrompt(promise.follower(), committedIndex)) {
         due.add(promise);
       }
     }

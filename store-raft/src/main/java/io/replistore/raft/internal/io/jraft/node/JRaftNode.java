@@ -36,7 +36,7 @@ import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -64,7 +64,7 @@ public final class JRaftNode implements AutoCloseable {
    * @param disk stores its log, term, vote and snapshots
    * @param gate pauses its timers and state machine calls
    * @param client sends requests to other members
-   * @param notices sends requests that need no response
+   * @param notices sends a request that needs no response; returns false if it cannot arrive
    * @param onLoaded called when the node has loaded its log and snapshot, before participating in
    *     Raft
    * @param logListener notified of log events, on any thread
@@ -73,7 +73,7 @@ public final class JRaftNode implements AutoCloseable {
       MemberDisk disk,
       PauseGate gate,
       RpcClient client,
-      BiConsumer<MemberId, AppendEntriesRequest> notices,
+      BiPredicate<MemberId, AppendEntriesRequest> notices,
       Consumer<NodeProgress> onLoaded,
       MemberDisk.LogListener logListener) {}
 

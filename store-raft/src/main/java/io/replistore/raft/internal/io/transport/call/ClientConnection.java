@@ -100,11 +100,13 @@ final class ClientConnection implements ConnectionListener {
     pending.put(frame.id(), call);
   }
 
-  /** Sends a request that needs no response, if the connection is open and has space. */
-  synchronized void sendNotice(Frame frame) {
-    if (connection != null && endReason == null) {
-      connection.send(frame);
+  /** Sends a request that needs no response, if there is space. Returns false if not open. */
+  synchronized boolean sendNotice(Frame frame) {
+    if (connection == null || endReason != null) {
+      return false;
     }
+    connection.send(frame);
+    return true;
   }
 
   synchronized boolean isOpen() {

@@ -113,12 +113,14 @@ public final class Peers implements AutoCloseable {
     call(link(member), type, body, timeout, listener);
   }
 
-  /** Like {@link #call}, for a request that needs no response and may be lost. */
-  public void sendNotice(String member, int type, byte[] body) {
+  /**
+   * Like {@link #call}, for a request that needs no response and may be lost. Returns false if
+   * {@code member} is not connected, so that the request certainly never arrives.
+   */
+  public boolean sendNotice(String member, int type, byte[] body) {
     ClientConnection running = connectionTo(member);
-    if (running != null) {
-      running.sendNotice(new Frame(Frame.Kind.REQUEST, type, Frame.NOTICE_ID, body));
-    }
+    return running != null
+        && running.sendNotice(new Frame(Frame.Kind.REQUEST, type, Frame.NOTICE_ID, body));
   }
 
   /** Connects to {@code members} now, and whenever one of them connects or disconnects. */

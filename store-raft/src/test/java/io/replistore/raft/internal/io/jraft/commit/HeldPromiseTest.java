@@ -8,11 +8,11 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class HeldPromiseTest {
-  private static final Duration PATIENCE = Duration.ofMillis(100);
+  private static final Duration PATIENCE = HeldPromise.PATIENCE;
   private static final LogId NONE = new LogId();
 
   private final ManualTicker clock = new ManualTicker();
-  private final HeldPromise held = new HeldPromise(clock::nanos, () -> PATIENCE);
+  private final HeldPromise held = new HeldPromise(clock::nanos);
 
   private static LogId entry(long index) {
     return new LogId(index, 3);
@@ -22,10 +22,10 @@ class HeldPromiseTest {
   void use_needsThePromiseAndTheAcknowledgement_inEitherOrder() {
     held.onPromise(entry(7));
     assertThat(held.use()).isEqualTo(NONE);
-    held.onAcknowledged(entry(7));
+    held.onAcknowledged(entry(7), clock.nanos());
     assertThat(held.use()).isEqualTo(entry(7));
 
-    held.onAcknowledged(entry(8));
+    held.onAcknowledged(entry(8), clock.nanos());
     assertThat(held.use()).isEqualTo(entry(7));
     held.onPromise(entry(8));
     assertThat(held.use()).isEqualTo(entry(8));
@@ -36,7 +36,7 @@ class HeldPromiseTest {
 
   @Test
   void declineIfStuck_namesOnlyUnusedPromises_whichStayUnused() {
-    held.onAcknowledged(entry(6));
+    held.onAcknowledged(entry(6), clock.nanos());
     held.onPromise(entry(6));
     held.use();
     held.onPromise(entry(7));
@@ -46,11 +46,24 @@ class HeldPromiseTest {
 
     assertThat(held.declineIfStuck()).isEqualTo(new HeldPromise.Declined(3, 7, 8));
 
-    held.onAcknowledged(entry(8));
+    held.onAcknowledged(entry(8), clock.nanos());
     held.onPromise(entry(8));
     held.onPromise(entry(7));
     assertThat(held.use()).isEqualTo(entry(6));
     assertThat(held.declineIfStuck()).as("takes promises again").isNull();
+  }
+
+  @Test
+  void isSlow_afterASlowSync_untilAFastOneOrAPause() {
+    assertThat(held.isSlow()).isFalse();
+    held.onAcknowledged(entry(7), clock.nanos() - PATIENCE.toNanos());
+    assertThat(held.isSlow()).isTrue();
+    held.onAcknowledged(entry(8), clock.nanos());
+    assertThat(held.isSlow()).isFalse();
+
+    held.onAcknowledged(entry(9), clock.nanos() - PATIENCE.toNanos());
+    clock.advance(HeldPromise.MEMORY);
+    assertThat(held.isSlow()).isFalse();
   }
 
   @Test
@@ -60,7 +73,7 @@ class HeldPromiseTest {
     held.declineIfStuck();
     held.onPromise(entry(8));
 
-    held.onAcknowledged(entry(8));
+    held.onAcknowledged(entry(8), clock.nanos());
 
     assertThat(held.use()).isEqualTo(entry(8));
     assertThat(held.declineIfStuck()).isNull();
@@ -72,7 +85,7 @@ class HeldPromiseTest {
     clock.advance(PATIENCE);
     held.declineIfStuck();
 
-    held.onAcknowledged(new LogId(7, 4));
+    held.onAcknowledged(new LogId(7, 4), clock.nanos());
 
     assertThat(held.use()).isEqualTo(NONE);
     assertThat(held.declineIfStuck()).isNull();

@@ -8,9 +8,9 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.entity.PeerId;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
 import io.replistore.raft.shaded.protobuf.Message;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class PromisesTest {
@@ -21,7 +21,8 @@ class PromisesTest {
   private static final List<PeerId> FOLLOWERS = List.of(new PeerId("b", 1), new PeerId("c", 1));
 
   private final Promises promises = new Promises();
-  private final Map<String, Long> acknowledged = new HashMap<>();
+  private final Set<String> lagging = new HashSet<>();
+  private final Set<String> disconnected = new HashSet<>();
 
   /** Each promise, with the index that reads had to cover when it was sent. */
   private final List<String> sent = new ArrayList<>();
@@ -30,13 +31,14 @@ class PromisesTest {
     promises.sendTo(
         new Promises.Followers() {
           @Override
-          public long acknowledgedIndex(PeerId follower) {
-            return acknowledged.getOrDefault(follower.getIp(), COMMITTED);
+          public boolean isPrompt(PeerId follower, long committedIndex) {
+            return !lagging.contains(follower.getIp());
           }
 
           @Override
-          public void promise(PeerId to, LogId entry) {
-            sent.add(to.getIp() + entry.getIndex() + "/" + promises.newestIndex(TERM));
+          public boolean promise(PeerId to, LogId entry) {
+            return !disconnected.contains(to.getIp())
+                && sent.add(to.getIp() + entry.getIndex() + "/" + promises.newestIndex(TERM));
           }
         });
     promises.onHeartbeatResponse(MemberId.of("b"), PromiseTag.addTo(PLAIN, null));
@@ -77,11 +79,22 @@ class PromisesTest {
 
   @Test
   void followerBehind_getsNoPromise() {
-    acknowledged.put("c", COMMITTED - 2);
+    lagging.add("c");
 
     appendAndSync(7);
 
     assertThat(sent).containsExactly("b7/7");
+  }
+
+  @Test
+  void reads_followerDisconnects_coverOnlyThePromisesThatWereSent() {
+    lagging.add("b");
+    appendAndSync(7);
+    disconnected.add("c");
+
+    appendAndSync(8);
+
+    assertThat(promises.newestIndex(TERM)).isEqualTo(7);
   }
 
   @Test

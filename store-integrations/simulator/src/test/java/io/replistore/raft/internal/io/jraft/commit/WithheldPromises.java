@@ -1,6 +1,5 @@
 package io.replistore.raft.internal.io.jraft.commit;
 
-import io.replistore.raft.internal.io.jraft.node.GuardedNode;
 import io.replistore.raft.internal.io.jraft.node.JRaftNode;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogId;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.PeerId;
@@ -18,13 +17,13 @@ public final class WithheldPromises {
         .sendTo(
             new Promises.Followers() {
               @Override
-              public long acknowledgedIndex(PeerId follower) {
-                return leader.followers().acknowledgedIndex(follower);
+              public boolean isPrompt(PeerId follower, long committedIndex) {
+                return true;
               }
 
               @Override
-              public void promise(PeerId follower, LogId entry) {
-                entries.add(entry);
+              public boolean promise(PeerId follower, LogId entry) {
+                return entries.add(entry);
               }
             });
   }
@@ -33,7 +32,7 @@ public final class WithheldPromises {
     return entries.isEmpty();
   }
 
-  public void deliverTo(GuardedNode follower) {
+  public void deliverTo(CommittingNode follower) {
     List.copyOf(entries).forEach(follower.heldPromise()::onPromise);
     follower.received().commitEarly(follower.heldPromise().use());
   }
