@@ -16,12 +16,15 @@ import io.replistore.raft.shaded.netty.util.concurrent.Future;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.UnaryOperator;
 import javax.net.ssl.SSLEngine;
+import org.jspecify.annotations.Nullable;
 
 /** Connects to other members. */
 final class Dialer {
@@ -34,7 +37,9 @@ final class Dialer {
 
   /** The member that last responded at each {@code host:port}, the least recent first. */
   @GuardedBy("this")
-  private final Map<String, String> reached = new LinkedHashMap<>();
+  private final Map<String, Reached> reached = new LinkedHashMap<>();
+
+  private record Reached(String name, InetSocketAddress at) {}
 
   Dialer(TcpPort port, TcpThreads threads) {
     this.port = port;
@@ -44,27 +49,41 @@ final class Dialer {
 
   /** Begins to connect, and returns at once. */
   void connect(RemoteMember to, ConnectionListener listener) {
+    resolve(to, listener, all -> all);
+  }
+
+  /** Like {@link #connect}, but tries only the {@linkplain #decisive decisive} IP address. */
+  void probe(RemoteMember to, ConnectionListener listener) {
+    resolve(to, listener, all -> List.of(decisive(to, all)));
+  }
+
+  private void resolve(
+      RemoteMember to, ConnectionListener listener, UnaryOperator<List<InetSocketAddress>> choice) {
     // TLS may read certificates.
     Executor thread = port.tls().isPresent() ? threads.handshakes() : threads.loop();
     var _ =
         Futures.of(() -> resolver.resolve(HostPort.of(to.address()).hostWithoutBrackets()))
-            .thenAcceptAsync(found -> prepare(to, found, listener), thread)
+            .thenAcceptAsync(found -> prepare(to, found, listener, choice), thread)
             .exceptionally(error -> {
               fail(listener, Futures.cause(error));
               return null;
             });
   }
 
-  private void prepare(RemoteMember to, Resolver.Result found, ConnectionListener listener) {
+  private void prepare(
+      RemoteMember to,
+      Resolver.Result found,
+      ConnectionListener listener,
+      UnaryOperator<List<InetSocketAddress>> choice) {
     HostPort address = HostPort.of(to.address());
     try {
       RemoteMember expected = expected(to, found.status());
       Optional<SSLEngine> engine =
           port.tls().map(tls -> tls.toServer(address.hostWithoutBrackets(), address.port()));
-      dial(
-          found.addresses().stream().map(ip -> new InetSocketAddress(ip, address.port())).toList(),
-          engine,
-          new DialAttempt(port, expected, found.status(), listener));
+      List<InetSocketAddress> all =
+          found.addresses().stream().map(ip -> new InetSocketAddress(ip, address.port())).toList();
+      DialAttempt attempt = new DialAttempt(port, expected, found.status(), listener);
+      new Dial(choice.apply(all), decisive(to, all), engine, attempt).next();
     } catch (IOException e) {
       fail(listener, e);
     }
@@ -76,73 +95,103 @@ final class Dialer {
     if (status == Status.CURRENT || !to.name().isEmpty()) {
       return to;
     }
-    String last = reached.getOrDefault(to.address(), "");
-    if (last.isEmpty() && status == Status.UNRESOLVABLE) {
+    Reached last = reached.get(to.address());
+    if (last == null && status == Status.UNRESOLVABLE) {
       throw new UnknownHostException(to.address());
     }
-    return new RemoteMember(to.address(), last);
+    return last == null ? to : new RemoteMember(to.address(), last.name);
   }
 
-  private synchronized void onReached(RemoteMember member) {
+  /**
+   * The IP address whose failure shows whether the member is running: the one that last worked, or
+   * else the last one. The member may never have listened at the others.
+   */
+  private synchronized InetSocketAddress decisive(RemoteMember to, List<InetSocketAddress> all) {
+    Reached last = reached.get(to.address());
+    return last != null && all.contains(last.at) ? last.at : all.getLast();
+  }
+
+  private synchronized void onReached(RemoteMember member, InetSocketAddress at) {
     reached.remove(member.address());
-    reached.put(member.address(), member.name());
+    reached.put(member.address(), new Reached(member.name(), at));
     if (reached.size() > REACHED_MAX) {
       reached.remove(reached.keySet().iterator().next());
     }
   }
 
-  /** Tries the addresses in turn, because this machine may only be able to reach some of them. */
-  private void dial(
-      List<InetSocketAddress> addresses, Optional<SSLEngine> engine, DialAttempt attempt) {
-    Future<Void> _ =
-        new Bootstrap()
-            .group(threads.loop())
-            .disableResolver()
-            .channelFactory(() -> new MemberChannel(port.counts()))
-            .option(
-                ChannelOption.CONNECT_TIMEOUT_MILLIS,
-                (int) port.limits().connectTimeout().toMillis())
-            .handler(
-                new ChannelInitializer<Channel>() {
-                  @Override
-                  protected void initChannel(Channel channel) {
-                    Pipelines.configure(channel);
-                  }
-                })
-            .connect(addresses.getFirst())
-            .addListener(
-                (ChannelFuture connected) -> onDialed(connected, addresses, engine, attempt));
-  }
-
-  /** Every failure must be reported to the listener. */
-  private void onDialed(
-      ChannelFuture connected,
-      List<InetSocketAddress> addresses,
-      Optional<SSLEngine> engine,
-      DialAttempt attempt) {
-    try {
-      if (connected.isSuccess()) {
-        greet(connected.channel(), engine, attempt);
-      } else if (addresses.size() > 1) {
-        dial(addresses.subList(1, addresses.size()), engine, attempt);
-      } else {
-        attempt.fail(connected.cause());
-      }
-    } catch (RuntimeException | Error e) {
-      Pipelines.close(connected.channel());
-      attempt.fail(e);
-    }
-  }
-
-  /** On the event loop. */
-  private void greet(Channel channel, Optional<SSLEngine> engine, DialAttempt attempt) {
-    engine.ifPresent(e -> Pipelines.tls(channel, e, port.limits(), threads.handshakes()));
-    Pipelines.plain(channel, port.limits(), new ClientHandshake(attempt, this::onReached));
-  }
-
   private void fail(ConnectionListener listener, Throwable cause) {
     if (!port.isClosed()) {
       listener.onConnectFailed(Causes.classify(cause), Causes.describe(cause));
+    }
+  }
+
+  /** Tries the addresses in turn, because this machine may only be able to reach some of them. */
+  private final class Dial {
+    private final Iterator<InetSocketAddress> addresses;
+    private final InetSocketAddress decisive;
+    private final Optional<SSLEngine> engine;
+    private final DialAttempt attempt;
+    private @Nullable Throwable failure;
+
+    Dial(
+        List<InetSocketAddress> addresses,
+        InetSocketAddress decisive,
+        Optional<SSLEngine> engine,
+        DialAttempt attempt) {
+      this.addresses = addresses.iterator();
+      this.decisive = decisive;
+      this.engine = engine;
+      this.attempt = attempt;
+    }
+
+    void next() {
+      InetSocketAddress address = addresses.next();
+      Future<Void> _ =
+          new Bootstrap()
+              .group(threads.loop())
+              .disableResolver()
+              .channelFactory(() -> new MemberChannel(port.counts()))
+              .option(
+                  ChannelOption.CONNECT_TIMEOUT_MILLIS,
+                  (int) port.limits().connectTimeout().toMillis())
+              .handler(
+                  new ChannelInitializer<Channel>() {
+                    @Override
+                    protected void initChannel(Channel channel) {
+                      Pipelines.configure(channel);
+                    }
+                  })
+              .connect(address)
+              .addListener((ChannelFuture connected) -> onDialed(connected, address));
+    }
+
+    /** Every failure must be reported to the listener. */
+    private void onDialed(ChannelFuture connected, InetSocketAddress address) {
+      try {
+        if (connected.isSuccess()) {
+          greet(connected.channel(), address);
+          return;
+        }
+        if (failure == null || address.equals(decisive)) {
+          failure = connected.cause();
+        }
+        if (addresses.hasNext()) {
+          next();
+        } else {
+          attempt.fail(failure);
+        }
+      } catch (RuntimeException | Error e) {
+        Pipelines.close(connected.channel());
+        attempt.fail(e);
+      }
+    }
+
+    /** On the event loop. */
+    private void greet(Channel channel, InetSocketAddress address) {
+      engine.ifPresent(e -> Pipelines.tls(channel, e, port.limits(), threads.handshakes()));
+      ClientHandshake handshake =
+          new ClientHandshake(attempt, member -> onReached(member, address));
+      Pipelines.plain(channel, port.limits(), handshake);
     }
   }
 }

@@ -165,6 +165,13 @@ final class TcpPort implements NetworkPort {
   }
 
   @Override
+  public void probe(RemoteMember to, ConnectionListener listener) {
+    if (!closed) {
+      dialer.probe(to, listener);
+    }
+  }
+
+  @Override
   public Optional<Executor> ownThread() {
     return Optional.of(threads::execute);
   }
