@@ -41,6 +41,7 @@ class CrashFailoverTest {
   private static final Duration SEVERAL_TIMEOUTS = Duration.ofSeconds(3);
 
   private final Map<String, String> moved = new HashMap<>();
+  private boolean usesDiscovery;
   private Simulation simulation;
   private SimulatedNetwork network;
   private SimulatedCluster cluster;
@@ -72,6 +73,10 @@ class CrashFailoverTest {
         cluster.members().stream()
             .map(member -> member.name() + "=" + addressOf(member))
             .toArray(String[]::new));
+    if (usesDiscovery) {
+      config.discover(
+          Discovery.of(cluster.members().stream().map(this::addressOf).toArray(String[]::new)));
+    }
     return withLeaseReads.contains(name) ? config.leaderLeaseReads() : config;
   }
 
@@ -125,6 +130,15 @@ class CrashFailoverTest {
 
     assertThat(pauseAfter(this::killLeader)).isLessThan(FAST);
     assertThat(termOf(cluster.leader())).isEqualTo(term + 1);
+  }
+
+  /** After the first refusal, the followers look for the leader at the addresses of the others. */
+  @Test
+  void kill_withDiscovery_isReplacedWithoutAnElectionTimeout() {
+    usesDiscovery = true;
+    start(3, "");
+
+    assertThat(pauseAfter(this::killLeader)).isLessThan(FAST);
   }
 
   @Test
@@ -189,6 +203,24 @@ class CrashFailoverTest {
     start(3, "");
 
     assertThat(pauseAfter(() -> network.isolate(leader))).isGreaterThan(TIMEOUT_MIN);
+  }
+
+  /**
+   * As when the leader's sidecar reloads. The backoff makes the outcome vary, hence the repeats.
+   */
+  @ParameterizedTest
+  @ValueSource(ints = {10, 25})
+  void refusal_endsWithinTheGracePeriod_leaderStays(int millis) {
+    start(3, "");
+
+    for (int i = 0; i < 8; i++) {
+      followers.forEach(this::refuseBothWays);
+      simulation.sleep(Duration.ofMillis(millis));
+      network.heal();
+      simulation.sleep(Duration.ofMillis(450));
+    }
+
+    assertLeaderStays();
   }
 
   @ParameterizedTest

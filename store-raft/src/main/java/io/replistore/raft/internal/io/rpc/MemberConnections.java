@@ -102,9 +102,10 @@ public final class MemberConnections implements AutoCloseable {
     if (!context.config().leaderLeaseReads()) {
       CrashFailover failover = node.crashFailover();
       incoming.observeAppends(failover::onAppend);
-      peers.whenGone(name -> {
-        MemberId member = MemberId.of(name);
-        failover.onGone(member, known.get(member).roundTrip(), () -> peers.isGone(name));
+      peers.whenAbsent(absence -> {
+        MemberId member = MemberId.of(absence.member());
+        failover.onAbsent(
+            member, known.get(member).roundTrip(), absence::lasts, absence::ifRefused);
       });
     }
     incoming.connect(node.service());
@@ -112,7 +113,7 @@ public final class MemberConnections implements AutoCloseable {
 
   /** From now on, peers get the response that this member is closing. */
   public void disconnect() {
-    peers.whenGone(member -> {});
+    peers.whenAbsent(_ -> {});
     incoming.connect(null);
   }
 

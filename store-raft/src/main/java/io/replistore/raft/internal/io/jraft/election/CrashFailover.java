@@ -10,10 +10,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
- * Ends a follower's election timeout early if the leader's process is gone: it has closed its
- * connections to this member, and its address refuses new ones.
+ * Ends a follower's election timeout early if the leader's process is gone: it has had no
+ * connection with this member for a grace period, and after that its address refuses a new one. An
+ * earlier refusal does not count, because a proxy that reloads also refuses for a moment.
  *
  * <p>A firewall can cause the same symptoms, so only the timing of the election changes. A
  * candidate still needs the pre-votes of a majority, and a follower grants one only if it has lost
@@ -28,14 +30,14 @@ public final class CrashFailover {
   /** A tick is this part of the election timeout: 10 ms by default. */
   private static final int TICKS = 40;
 
-  /** For TCP, TLS and the handshake. The ticks begin after this many round trips. */
-  private static final int ROUND_TRIPS_TO_RECONNECT = 3;
+  /** The grace period has this many round trips, for TCP, TLS and the handshake. */
+  private static final int GRACE_ROUND_TRIPS = 3;
 
-  /** Until this tick, a live leader whose connections were reset can reconnect. */
-  private static final int EXPIRY_TICK = 3;
+  /** It also has this many ticks, for a live leader to notice that its connections were reset. */
+  private static final int GRACE_TICKS = 3;
 
   /** By this tick, the leader has normally expired on the other voters too. */
-  private static final int FIRST_TURN_TICK = EXPIRY_TICK + 1;
+  private static final int FIRST_TURN_TICK = 1;
 
   /** Enough for a round of pre-votes. */
   private static final int TICKS_PER_TURN = 3;
@@ -50,7 +52,7 @@ public final class CrashFailover {
   /** Confined to the timer thread. */
   private boolean isTicking;
 
-  private record Suspect(MemberId leader, long term, BooleanSupplier isGone) {}
+  private record Suspect(MemberId leader, long term, BooleanSupplier isAbsent) {}
 
   public CrashFailover(VotingNode node, Members members, RaftTimers timers) {
     this.node = node;
@@ -66,25 +68,31 @@ public final class CrashFailover {
   }
 
   /**
-   * Called when the process of any member seems to be gone. Never blocks.
+   * Called when this member has no open connection with {@code member}. Never blocks.
    *
    * @param roundTrip to that member
-   * @param isGone whether that is still so
+   * @param isAbsent whether none has opened since
+   * @param ifRefused connects once more, and runs its argument if that attempt is refused
    */
-  public void onGone(MemberId member, Duration roundTrip, BooleanSupplier isGone) {
-    Suspect suspect = new Suspect(member, node.currentTerm(), isGone);
+  public void onAbsent(
+      MemberId member, Duration roundTrip, BooleanSupplier isAbsent, Consumer<Runnable> ifRefused) {
+    Suspect suspect = new Suspect(member, node.currentTerm(), isAbsent);
     if (suspect.term == termWithoutLease && members.isVoter()) {
-      var _ =
-          timers.schedule(
-              () -> begin(suspect),
-              ROUND_TRIPS_TO_RECONNECT * roundTrip.toNanos(),
-              TimeUnit.NANOSECONDS);
+      long graceNanos = GRACE_ROUND_TRIPS * roundTrip.toNanos() + GRACE_TICKS * tickNanos();
+      after(graceNanos, () -> probe(suspect, ifRefused));
+    }
+  }
+
+  private void probe(Suspect suspect, Consumer<Runnable> ifRefused) {
+    PeerId leader = node.getLeaderId();
+    boolean isLeader = leader != null && PeerIds.memberAt(leader).equals(suspect.leader);
+    if (!isTicking && isLeader && suspect.isAbsent.getAsBoolean()) {
+      ifRefused.accept(() -> after(0, () -> begin(suspect)));
     }
   }
 
   private void begin(Suspect suspect) {
-    PeerId leader = node.getLeaderId();
-    if (!isTicking && leader != null && PeerIds.memberAt(leader).equals(suspect.leader)) {
+    if (!isTicking) {
       tick(suspect, 0);
     }
   }
@@ -93,24 +101,22 @@ public final class CrashFailover {
     // Under the lock, so that a successor cannot expire in place of the suspect.
     node.writeLock().lock();
     try {
-      boolean isGone = suspect.isGone.getAsBoolean();
-      isTicking = tick < TICKS && node.currentTerm() == suspect.term && isGone;
+      boolean isAbsent = suspect.isAbsent.getAsBoolean();
+      isTicking = tick < TICKS && node.currentTerm() == suspect.term && isAbsent;
       if (!isTicking) {
-        if (!isGone && tick > EXPIRY_TICK) {
+        if (!isAbsent && tick > 0) {
           node.renewLeader(); // The next heartbeat may be a third of a timeout away.
         }
         return;
       }
-      if (tick >= EXPIRY_TICK) {
-        node.expireLeader(); // at each tick, because its last messages may have been queued
-      }
+      node.expireLeader(); // at each tick, because its last messages may have been queued
     } finally {
       node.writeLock().unlock();
     }
     if (isOwnTurn(suspect, tick - FIRST_TURN_TICK)) {
       node.electionTimeoutTask().run();
     }
-    afterOneTick(() -> tick(suspect, tick + 1));
+    after(tickNanos(), () -> tick(suspect, tick + 1));
   }
 
   private boolean isOwnTurn(Suspect suspect, int ticksSinceFirstTurn) {
@@ -126,8 +132,11 @@ public final class CrashFailover {
         && ticksSinceFirstTurn % (survivors.size() * TICKS_PER_TURN) == rank * TICKS_PER_TURN;
   }
 
-  private void afterOneTick(Runnable task) {
-    long timeoutNanos = TimeUnit.MILLISECONDS.toNanos(node.getOptions().getElectionTimeoutMs());
-    var _ = timers.schedule(task, timeoutNanos / TICKS, TimeUnit.NANOSECONDS);
+  private long tickNanos() {
+    return TimeUnit.MILLISECONDS.toNanos(node.getOptions().getElectionTimeoutMs()) / TICKS;
+  }
+
+  private void after(long nanos, Runnable task) {
+    var _ = timers.schedule(task, nanos, TimeUnit.NANOSECONDS);
   }
 }

@@ -6,6 +6,8 @@ import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.time.Backoff;
 import io.replistore.core.time.Ticker;
 import io.replistore.raft.internal.io.transport.ConnectFailure;
+import io.replistore.raft.internal.io.transport.Connection;
+import io.replistore.raft.internal.io.transport.ConnectionListener;
 import io.replistore.raft.internal.io.transport.Frame;
 import io.replistore.raft.internal.io.transport.NetworkPort;
 import io.replistore.raft.internal.io.transport.RemoteMember;
@@ -52,8 +54,9 @@ final class PeerLink {
   @GuardedBy("this")
   private ConnectFailure lastAttempt = ConnectFailure.INCONCLUSIVE;
 
+  /** Where the last connection was opened. */
   @GuardedBy("this")
-  private boolean hasConnected;
+  private @Nullable RemoteMember reached;
 
   @GuardedBy("this")
   private final Backoff backoff = new Backoff(RECONNECT_MIN, RECONNECT_MAX);
@@ -67,9 +70,11 @@ final class PeerLink {
   @GuardedBy("this")
   private boolean closed;
 
-  /** Notified on the network thread when the link is ready for its next attempt to connect. */
+  /** Notified on the network thread. After a loss or a miss, the next attempt can start. */
   interface Observer {
     Observer NONE = new Observer() {};
+
+    default void onReached(String member) {}
 
     /** An open connection has ended. */
     default void onLost(String member) {}
@@ -136,11 +141,14 @@ final class PeerLink {
   }
 
   /**
-   * Whether the last attempt found no process at the address. A proxy accepts the connection and
-   * then closes it, and so does a dying process whose port outlasts its connections.
+   * Runs {@code action} if there is no process at the address that last worked. Uses a connection
+   * of its own, because the link may be backing off, or looking for the member at other addresses.
    */
-  synchronized boolean isRefused() {
-    return lastAttempt == ConnectFailure.NOT_RUNNING || closesConnections();
+  synchronized void ifRefused(Runnable action) {
+    RemoteMember remote = reached != null ? reached : addresses.find(member).orElse(null);
+    if (!closed && remote != null) {
+      port.probe(remote, new Probe(action, failure == ConnectFailure.REJECTED));
+    }
   }
 
   synchronized Optional<String> rejection() {
@@ -213,6 +221,32 @@ final class PeerLink {
     return current == null ? null : current.connection;
   }
 
+  /**
+   * A proxy without a process behind it accepts a connection and then closes it, and so does a
+   * dying process whose port outlasts its connections.
+   *
+   * @param isRejected whether a running member is known to close connections too
+   */
+  private record Probe(Runnable onRefused, boolean isRejected) implements ConnectionListener {
+    @Override
+    public void onConnectFailed(ConnectFailure found, String reason) {
+      if (found == ConnectFailure.NOT_RUNNING || (found == ConnectFailure.CLOSED && !isRejected)) {
+        onRefused.run();
+      }
+    }
+
+    @Override
+    public void onOpen(Connection connection) {
+      connection.close("no longer needed");
+    }
+
+    @Override
+    public void onFrame(Frame frame) {}
+
+    @Override
+    public void onClosed(String reason) {}
+  }
+
   /** Reports a connection's events to its link. */
   private final class ConnectionAttempt implements ClientConnection.End {
     final ClientConnection connection = new ClientConnection(this);
@@ -229,13 +263,14 @@ final class PeerLink {
     public void onOpened() {
       synchronized (PeerLink.this) {
         opened = true;
-        hasConnected = true;
+        reached = remote;
         openedNanos = ticker.nanos();
         lastAttempt = ConnectFailure.INCONCLUSIVE;
         failure = ConnectFailure.INCONCLUSIVE;
         backoff.reset();
       }
       addresses.onReached(member, remote);
+      observer.onReached(member);
       log.debug("connected other={} address={}", member, remote.address());
     }
 
@@ -249,7 +284,7 @@ final class PeerLink {
           failureReason = reason;
         } else if (found == ConnectFailure.OTHER_MEMBER
             && failure == ConnectFailure.INCONCLUSIVE
-            && !hasConnected) {
+            && reached == null) {
           failure = ConnectFailure.NOT_RUNNING; // discovery finds only the others
         }
       }

@@ -53,7 +53,7 @@ public final class Peers implements AutoCloseable {
   private final Sweep sweep;
   private final Sweep idleSweep;
   private volatile List<String> kept = List.of();
-  private volatile Consumer<String> onGone = member -> {};
+  private volatile Consumer<Absence> onAbsent = _ -> {};
   private volatile boolean closed;
 
   private Peers(
@@ -207,20 +207,11 @@ public final class Peers implements AutoCloseable {
   }
 
   /**
-   * Whether the process of {@code member} seems to have ended: its address refuses connections, and
-   * none of its own connections to this member is open.
+   * Calls {@code listener} on the network thread when the last connection with a member has ended,
+   * and after each failed attempt to open another. Replaces the previous listener.
    */
-  public boolean isGone(String member) {
-    PeerLink link = links.get(member);
-    return link != null && link.isRefused() && !presence.incoming.containsKey(member);
-  }
-
-  /**
-   * Calls {@code listener} on the network thread after each attempt to connect that shows a member
-   * to be {@linkplain #isGone gone}. Replaces the previous listener.
-   */
-  public void whenGone(Consumer<String> listener) {
-    onGone = listener;
+  public void whenAbsent(Consumer<Absence> listener) {
+    onAbsent = listener;
   }
 
   /** Whether connecting has shown {@code member} to be {@code ConnectFailure.NOT_RUNNING}. */
@@ -305,17 +296,52 @@ public final class Peers implements AutoCloseable {
     allLinks().forEach(PeerLink::close);
   }
 
+  /** A period without an open connection to or from a member. */
+  public final class Absence {
+    private final String member;
+
+    private Absence(String member) {
+      this.member = member;
+    }
+
+    public String member() {
+      return member;
+    }
+
+    /** Whether no connection has opened since, however briefly. */
+    public boolean lasts() {
+      return equals(presence.absences.get(member)) && presence.isAbsent(member);
+    }
+
+    /** Connects once more, and runs {@code action} if the member's process seems to have ended. */
+    public void ifRefused(Runnable action) {
+      link(member).ifRefused(action);
+    }
+  }
+
   /**
-   * Reconnects as soon as a connection ends in either direction. The attempt shows whether the
-   * other member is gone, and shows that member that this one is not.
+   * Reconnects as soon as a connection ends in either direction, so that only a member which cannot
+   * be reached stays absent.
    */
   private final class Presence implements PeerLink.Observer, ServerConnection.Observer {
     /** The number of open connections from each member that has any. */
     final Map<String, Integer> incoming = new ConcurrentHashMap<>();
 
+    final Map<String, Absence> absences = new ConcurrentHashMap<>();
+
+    boolean isAbsent(String member) {
+      return !isConnected(member) && !incoming.containsKey(member);
+    }
+
     @Override
     public void onOpened(String member) {
       incoming.merge(member, 1, Integer::sum);
+      absences.remove(member);
+    }
+
+    @Override
+    public void onReached(String member) {
+      absences.remove(member);
     }
 
     @Override
@@ -331,13 +357,14 @@ public final class Peers implements AutoCloseable {
         PeerLink link = link(member);
         link.endBackoff();
         link.connect();
+        onMissed(member);
       }
     }
 
     @Override
     public void onMissed(String member) {
-      if (isGone(member)) {
-        onGone.accept(member);
+      if (isAbsent(member)) {
+        onAbsent.accept(absences.computeIfAbsent(member, Absence::new));
       }
     }
   }

@@ -7,6 +7,7 @@ import io.replistore.core.NeedsSockets;
 import io.replistore.raft.TlsConfig;
 import io.replistore.raft.internal.io.transport.ConnectFailure;
 import io.replistore.raft.internal.io.transport.call.Peers;
+import io.replistore.raft.internal.io.transport.call.Peers.Absence;
 import io.replistore.raft.internal.tls.TestCertificates;
 import io.replistore.raft.shaded.netty.channel.ConnectTimeoutException;
 import java.net.ConnectException;
@@ -15,9 +16,11 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,7 +32,7 @@ class GoneMemberTest {
   private final TcpEnds ends = new TcpEnds();
   private final Map<String, String> addresses =
       new HashMap<>(Map.of("a", freeAddress(), "b", freeAddress()));
-  private final Queue<String> gone = new ConcurrentLinkedQueue<>();
+  private final Queue<Absence> absences = new ConcurrentLinkedQueue<>();
 
   @AfterEach
   void close() {
@@ -47,17 +50,39 @@ class GoneMemberTest {
         hasTls ? Optional.of(TestCertificates.config("member", "ca")) : Optional.empty();
     Peers a = ends.open("a", addresses, tls);
     Peers b = ends.open("b", addresses, tls);
-    a.whenGone(gone::add);
+    a.whenAbsent(absences::add);
     a.keepConnected(List.of("b"));
     assertThat(TcpEnds.call(b, "a", "x")).isEqualTo("x");
     // A connection that ends at once is not reopened.
     await().during(Duration.ofMillis(50)).until(() -> a.isConnected("b"));
-    assertThat(a.isGone("b")).isFalse();
+    assertThat(absences).isEmpty();
 
     b.close();
 
-    await().until(() -> gone.contains("b"));
-    assertThat(a.isGone("b")).isTrue();
+    assertThat(awaitRefusal().lasts()).isTrue();
+  }
+
+  private Absence awaitRefusal() {
+    Absence absence = await().until(absences::peek, Objects::nonNull);
+    AtomicBoolean isRefused = new AtomicBoolean();
+    absence.ifRefused(() -> isRefused.set(true));
+    await().untilTrue(isRefused);
+    return absence;
+  }
+
+  @Test
+  void memberReturnsAndClosesAgain_firstAbsenceIsOver() {
+    Peers a = ends.open("a", addresses, Optional.empty());
+    a.whenAbsent(absences::add);
+    a.keepConnected(List.of("b"));
+    Absence first = awaitRefusal();
+
+    try (Peers b = ends.open("b", addresses, Optional.empty())) {
+      assertThat(TcpEnds.call(b, "a", "x")).isEqualTo("x");
+    }
+
+    await().until(() -> !a.isConnected("b"));
+    assertThat(first.lasts()).isFalse();
   }
 
   @Test
@@ -65,17 +90,16 @@ class GoneMemberTest {
     Peers b = ends.open("b", Map.copyOf(addresses), Optional.empty());
     addresses.put("b", freeAddress());
     Peers a = ends.open("a", addresses, Optional.empty());
-    a.whenGone(gone::add);
+    a.whenAbsent(absences::add);
     assertThat(TcpEnds.call(b, "a", "x")).isEqualTo("x");
 
     a.keepConnected(List.of("b"));
     assertThat(TcpEnds.call(a, "b", "x")).isNotEqualTo("x");
 
     assertThat(a.isNotRunning("b")).isTrue();
-    assertThat(a.isGone("b")).isFalse();
-    assertThat(gone).isEmpty();
+    assertThat(absences).isEmpty();
     b.close();
-    await().until(() -> gone.contains("b"));
+    awaitRefusal();
   }
 
   /** The text depends on the operating system, its language, and the JDK. */

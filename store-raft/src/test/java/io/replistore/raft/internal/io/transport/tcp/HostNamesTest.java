@@ -14,6 +14,7 @@ import io.replistore.raft.internal.tls.TestCertificates;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -22,7 +23,10 @@ import java.security.Security;
 import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
@@ -57,6 +61,12 @@ class HostNamesTest {
   @Test
   void resolve_nameAppearsAndMoves_doesNotWaitForTheCacheOfTheJvm() throws Exception {
     ChildJvm.run(directory, List.of(), NewAddress.class);
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void connect_nameHasTwoAddresses_theOneThatLastWorkedDecides() throws Exception {
+    ChildJvm.run(directory, List.of(), TwoAddresses.class);
   }
 
   private static Peers caller(TcpEnds ends, Optional<TlsConfig> tls) {
@@ -142,6 +152,44 @@ class HostNamesTest {
       hosts.forEach(host -> awaitResult(caller, host + port, "echo"));
       awaitResult(caller, "127.0.0.1" + port, "echo");
       System.exit(0);
+    }
+  }
+
+  static final class TwoAddresses {
+    private TwoAddresses() {}
+
+    public static void main(String[] args) throws IOException {
+      ChildJvm.setHosts("127.0.0.1 db.test\n127.0.0.2 db.test\n");
+      int port = TcpEnds.freePort();
+      String address = "db.test:" + port;
+      try (TcpEnds ends = new TcpEnds()) {
+        TcpLimits limits =
+            new TcpLimits(1 << 20, 1 << 20, 8, 16, TIMEOUT, Duration.ofMillis(300), TIMEOUT);
+        Peers caller = ends.open("b", "127.0.0.1:" + TcpEnds.freePort(), Optional.empty(), limits);
+        AtomicReference<Peers.Absence> absence = new AtomicReference<>();
+        caller.whenAbsent(absence::set);
+        Peers member = ends.open("a", address, Optional.empty());
+        awaitResult(caller, address, "echo");
+
+        try (ServerSocket dropping = new ServerSocket(port, 1, InetAddress.getByName("127.0.0.2"));
+            // Linux drops further connections once these have filled the backlog.
+            Socket _ = new Socket(dropping.getInetAddress(), port);
+            Socket _ = new Socket(dropping.getInetAddress(), port)) {
+          member.close();
+          awaitResult(caller, address, "cannot connect");
+          assertThat(caller.isNotRunning(address)).isTrue();
+        }
+
+        // A probe that tried the second address would wait here for a handshake.
+        try (ServerSocket _ = new ServerSocket(port, 50, InetAddress.getByName("127.0.0.2"))) {
+          AtomicBoolean isRefused = new AtomicBoolean();
+          await().until(absence::get, Objects::nonNull).ifRefused(() -> isRefused.set(true));
+          await().untilTrue(isRefused);
+        }
+
+        ends.openAt("127.0.0.2", "a", address);
+        awaitResult(caller, address, "echo");
+      }
     }
   }
 

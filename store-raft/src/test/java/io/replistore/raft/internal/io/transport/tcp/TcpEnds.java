@@ -37,6 +37,9 @@ final class TcpEnds implements AutoCloseable {
           Duration.ofSeconds(20),
           Duration.ofSeconds(40));
 
+  private static final String LOOPBACK = "127.0.0.1";
+  private static final AddressBook BY_ADDRESS = there -> Optional.of(new RemoteMember(there, ""));
+
   /** The log lines about rejected connections. */
   final Queue<String> rejections = new ConcurrentLinkedQueue<>();
 
@@ -48,20 +51,25 @@ final class TcpEnds implements AutoCloseable {
 
   /** Opens a member of the cluster "test" on a free port, and returns its address. */
   Peers open(String name, String address, Optional<TlsConfig> tls, TcpLimits limits) {
-    return open(name, address, tls, limits, there -> Optional.of(new RemoteMember(there, "")));
+    return open(LOOPBACK, name, address, tls, limits, BY_ADDRESS);
   }
 
   /** Opens a member that calls the others by their names in {@code addresses}. */
   Peers open(String name, Map<String, String> addresses, Optional<TlsConfig> tls) {
     AddressBook byName = other -> Optional.of(new RemoteMember(addresses.get(other), other));
-    return open(name, addresses.get(name), tls, LIMITS, byName);
+    return open(LOOPBACK, name, addresses.get(name), tls, LIMITS, byName);
   }
 
   private Peers open(
-      String name, String address, Optional<TlsConfig> tls, TcpLimits limits, AddressBook others) {
+      String ip,
+      String name,
+      String address,
+      Optional<TlsConfig> tls,
+      TcpLimits limits,
+      AddressBook others) {
     Optional<Tls> engines = tls.map(config -> new ContextTls(config::sslContext));
     int port = Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
-    LocalMember local = new LocalMember("test", name, address, "127.0.0.1", port);
+    LocalMember local = new LocalMember("test", name, address, ip, port);
     TcpNetwork network = new TcpNetwork(limits, engines, rejections::add);
     Peers peers = Peers.open(network, local, others, new Echo(), ticker);
     opened.add(peers);
@@ -70,6 +78,11 @@ final class TcpEnds implements AutoCloseable {
 
   Peers open(String name, String address, Optional<TlsConfig> tls) {
     return open(name, address, tls, LIMITS);
+  }
+
+  /** Opens a member that listens at {@code ip}. */
+  Peers openAt(String ip, String name, String address) {
+    return open(ip, name, address, Optional.empty(), LIMITS, BY_ADDRESS);
   }
 
   static int freePort() {
