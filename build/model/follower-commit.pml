@@ -86,9 +86,9 @@ byte newestTerm = 1;
 /* For the invariants: the longest log that any member has committed, and so may have exposed. */
 int committed;
 
-/* Temporaries of a single step. */
+/* Temporaries of a single step. In Spin's C code, a variable of its own would shadow a hidden t. */
 hidden int entries;
-hidden byte f, k, t, u, set, config;
+hidden byte f, k, n, u, set, config;
 
 /* The rule, for entry i of the leader of term t, and follower f. */
 
@@ -174,10 +174,10 @@ inline commit(member, index, inTerm) {
 
 /* A member acknowledges what it has synced of the log of its current term's leader. */
 inline acknowledge(m) {
-  t = term[m];
+  n = term[m];
   do
-  :: terms[t].acked[m] < Length(disk[m]) && Match(disk[m], terms[t].sent, terms[t].acked[m] + 1) ->
-    terms[t].acked[m]++
+  :: terms[n].acked[m] < Length(disk[m]) && Match(disk[m], terms[n].sent, terms[n].acked[m] + 1) ->
+    terms[n].acked[m]++
   :: else -> break
   od
 }
@@ -207,17 +207,17 @@ inline forget(t) {
 /* Ends each step. Followers commit as early as the rule allows, the worst case for every invariant. */
 inline settle() {
   Each(f) { acknowledge(f) }
-  for (t : 1 .. newestTerm) {
+  for (n : 1 .. newestTerm) {
     Each(f) {
       for (k : 1 .. LENGTH) {
         if
-        :: MayCommit(f, t, k) -> commit(f, k, t)
+        :: MayCommit(f, n, k) -> commit(f, k, n)
         :: else
         fi
       }
     }
 #if !COMMIT_IN_ANY_TERM
-    forget(t)
+    forget(n)
 #endif
   }
   skip
@@ -379,9 +379,9 @@ proctype Invariants() {
       Each(f) { set = set | Extends(disk[f], committed) << f }
       config = Config(committed);
       Check(DURABILITY, IsQuorum(set, config));
-      for (t : 1 .. newestTerm) {
+      for (n : 1 .. newestTerm) {
         if
-        :: terms[t].isLeading && HasCommittedOwnEntry(t) -> checkReads(t)
+        :: terms[n].isLeading && HasCommittedOwnEntry(n) -> checkReads(n)
         :: else
         fi
       }
