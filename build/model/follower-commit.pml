@@ -6,6 +6,7 @@
  *   TERMS      the number of leaders, at most 4; member 0 is the first
  *   LENGTH     the number of entries in a log, at most 4
  *   INSTANT    followers sync an entry in the step that receives it, which saves states
+ *   DECLINERS  the followers that can decline promises; the others use every promise at once
  *   CHECKED    the invariants; the default is all
  * Every other name in an #if is a weakening of the rule.
  */
@@ -21,6 +22,9 @@
 #endif
 #ifndef INSTANT
 #define INSTANT 0
+#endif
+#ifndef DECLINERS
+#define DECLINERS 0
 #endif
 #define Check(invariant, holds) assert(!(CHECKED & invariant) || (holds))
 
@@ -69,6 +73,14 @@ byte term[MEMBERS] = 1;
 int log[MEMBERS];
 int disk[MEMBERS];
 
+/* The promises of one leader to one of the DECLINERS, as in Promises and HeldPromise. */
+typedef Promises {
+  byte kept;        /* Sent and not declined, one bit for each index. */
+  byte newest;      /* The last one that has arrived. The kept ones after it are on the connection. */
+  byte firstUnused;
+  bool isDeclined   /* Whether the declined range covers the newest one. */
+}
+
 /* The leader of a term, and the term's messages, which can arrive at any later time or never. */
 typedef Term {
   int sent;            /* The leader's log. */
@@ -77,6 +89,9 @@ typedef Term {
   byte commitIndex;
   byte promised;
   byte notified;       /* Notices exist for the entries up to here that the leader may promise. */
+#if DECLINERS
+  Promises to[MEMBERS];
+#endif
   byte acked[MEMBERS]; /* For the leader itself, what it has synced. */
   byte asked[MEMBERS]  /* Of a member that has left the term, what its last read must see. */
 }
@@ -126,7 +141,8 @@ hidden byte f, k, n, u, set, config;
 #define IsVoter(f, t, i) In(f, Peers(ConfigAt(terms[t].sent, i)))
 #endif
 
-#define HasNotice(f, t, i) (i <= terms[t].notified && f != terms[t].leader && MayPromise(t, i) && IsVoter(f, t, i))
+#define MayNotify(f, t, i) (f != terms[t].leader && MayPromise(t, i) && IsVoter(f, t, i))
+#define HasNotice(f, t, i) (i <= terms[t].notified && !(In(f, DECLINERS) && terms[t].isLeading) && MayNotify(f, t, i))
 
 #if COMMIT_BEFORE_SYNC
 #define HasAcked(f, t, i) (term[f] == t && Match(log[f], terms[t].sent, i))
@@ -188,7 +204,8 @@ inline forget(t) {
   Each(f) {
     set = set | (term[f] <= t) << f;
     if
-    :: !terms[t].isLeading || terms[t].asked[f] <= ReadIndex(t) -> terms[t].asked[f] = 0
+    :: !terms[t].isLeading || terms[t].asked[f] <= (DECLINERS -> terms[t].commitIndex : ReadIndex(t)) ->
+      terms[t].asked[f] = 0
     :: else
     fi;
     if
@@ -204,6 +221,20 @@ inline forget(t) {
   fi
 }
 
+/* The read index covers the promises that the leader keeps. A former leader needs none. */
+inline keepPromises(t) {
+  terms[t].promised = (terms[t].isLeading -> terms[t].notified : 0);
+  Each(f) {
+    do
+    :: !terms[t].isLeading ->
+      terms[t].to[f].kept = 0; terms[t].to[f].newest = 0; terms[t].to[f].firstUnused = 0; terms[t].to[f].isDeclined = false;
+      break
+    :: terms[t].isLeading && terms[t].to[f].kept >> terms[t].promised > 1 -> terms[t].promised++
+    :: else -> break
+    od
+  }
+}
+
 /* Ends each step. Followers commit as early as the rule allows, the worst case for every invariant. */
 inline settle() {
   Each(f) { acknowledge(f) }
@@ -217,7 +248,10 @@ inline settle() {
       }
     }
 #if !COMMIT_IN_ANY_TERM
-    forget(n)
+    forget(n);
+#endif
+#if DECLINERS
+    keepPromises(n)
 #endif
   }
   skip
@@ -337,7 +371,7 @@ proctype Member(byte m) {
         printf("%d receives an entry from the leader of term %d\n", m, term[m]);
         d_step { receive() }
       :: newestTerm < TERMS && disk[m] == log[m] ->
-        select(i : 3 .. 15);
+        select(i : 3 .. (1 << MEMBERS) - 1);
         printf("%d requests the votes of the set %d\n", m, i);
         d_step { campaign(i) }
       fi;
@@ -345,6 +379,54 @@ proctype Member(byte m) {
     }
   od
 }
+
+#if DECLINERS
+#define Held terms[t].to[m]
+#define MaySend(i) (i > terms[t].commitIndex && i > Held.newest && Held.kept >> i == 0 && MayNotify(m, t, i))
+#define MayArrive(i) (i > Held.newest && In(i, Held.kept))
+
+/* The promises of term t to follower m, which can be in any term meanwhile. */
+proctype Decliner(byte m, t) {
+  byte i;
+  do
+  :: atomic {
+      terms[t].isLeading && terms[t].leader != m;
+      if
+      :: Pick(i, MaySend);
+        printf("the leader of term %d promises entry %d to %d\n", t, i, m);
+        Held.kept = Held.kept | 1 << i
+      :: Pick(i, MayArrive);
+        printf("%d receives promise %d of term %d\n", m, i, t);
+        Held.firstUnused = (Held.firstUnused == 0 -> i : Held.firstUnused);
+        Held.newest = i;
+        Held.isDeclined = false
+      :: Held.firstUnused != 0 && !Held.isDeclined && HasAcked(m, t, Held.newest) ->
+        d_step { Held.firstUnused = 0; commit(m, Held.newest, t) }
+      :: Held.firstUnused != 0 ->
+        printf("%d declines the promises %d to %d of term %d\n", m, Held.firstUnused, Held.newest, t);
+#if DECLINE_ALL_EARLIER
+        Held.firstUnused = 1;
+#endif
+        i = (2 << Held.newest) - (1 << Held.firstUnused);
+        Held.kept = Held.kept & ~i;
+#if DECLINE_FOR_BOTH
+        Each(f) { terms[t].to[f].kept = terms[t].to[f].kept & ~i }
+#endif
+#if !USE_DECLINED
+        Held.isDeclined = true
+#endif
+      :: printf("%d forgets its promises, by a restart or because it has caught up\n", m);
+#if PROMISE_OUTLIVES_RESTART
+        Held.newest = 0;
+#endif
+        Held.firstUnused = 0;
+        Held.isDeclined = false
+      fi;
+      d_step { i = 0; settle() }
+    }
+  od
+}
+#endif
 
 /* A read is stale if it can return less than any member had committed when the read began. */
 inline checkReads(t) {
@@ -394,6 +476,11 @@ init {
   atomic {
     terms[1].isLeading = true;
     run Invariants();
-    Each(f) { run Member(f) }
+    Each(f) {
+      run Member(f);
+#if DECLINERS
+      for (n : 1 .. In(f, DECLINERS) * TERMS) { run Decliner(f, n) }
+#endif
+    }
   }
 }
