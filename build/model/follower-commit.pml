@@ -3,10 +3,11 @@
  *
  * Parameters:
  *   OLD, NEW   the voters before and after the change of membership, one bit for each member
- *   TERMS      the number of leaders, at most 4; member 0 is the first
+ *   TERMS      the number of terms, at most 4; member 0 leads the first
  *   LENGTH     the number of entries in a log, at most 4
  *   INSTANT    followers sync an entry in the step that receives it, which saves states
  *   DECLINERS  the followers that can decline promises; the others use every promise at once
+ *   VOTES      an election takes several steps, see elections.pml
  *   CHECKED    the invariants; the default is all
  * Every other name in an #if is a weakening of the rule.
  */
@@ -17,11 +18,15 @@
 #define ROUND_READ 8
 #define PAIR_READ 16
 #define LEASE_READ 32
+#define ONE_LEADER 64
 #ifndef CHECKED
-#define CHECKED 63
+#define CHECKED 127
 #endif
 #ifndef INSTANT
 #define INSTANT 0
+#endif
+#ifndef VOTES
+#define VOTES 0
 #endif
 #ifndef DECLINERS
 #define DECLINERS 0
@@ -96,7 +101,8 @@ typedef Term {
   byte asked[MEMBERS]  /* Of a member that has left the term, what its last read must see. */
 }
 Term terms[TERMS + 1];
-byte newestTerm = 1;
+byte newestTerm = 1; /* The newest that has had a leader. */
+byte wonTerms = 2;   /* All such terms, one bit for each. */
 
 /* For the invariants: the longest log that any member has committed, and so may have exposed. */
 int committed;
@@ -183,7 +189,7 @@ inline commit(member, index, inTerm) {
   fi;
   Check(AGREEMENT, Extends(entries, committed) || Extends(committed, entries));
   for (u : inTerm + 1 .. newestTerm) {
-    Check(LEADER_COMPLETENESS, Extends(terms[u].sent, entries))
+    Check(LEADER_COMPLETENESS, !In(u, wonTerms) || Extends(terms[u].sent, entries))
   }
   committed = Max(committed, entries)
 }
@@ -198,14 +204,16 @@ inline acknowledge(m) {
   od
 }
 
+/* A decline lowers the read index. */
+#define LowestReadIndex(t) (DECLINERS -> terms[t].commitIndex : ReadIndex(t))
+
 /* Erases what can no longer matter, so that states which differ only in their past are one. */
 inline forget(t) {
   set = 0;
   Each(f) {
     set = set | (term[f] <= t) << f;
     if
-    :: !terms[t].isLeading || terms[t].asked[f] <= (DECLINERS -> terms[t].commitIndex : ReadIndex(t)) ->
-      terms[t].asked[f] = 0
+    :: In(t, wonTerms) && (!terms[t].isLeading || terms[t].asked[f] <= LowestReadIndex(t)) -> terms[t].asked[f] = 0
     :: else
     fi;
     if
@@ -227,7 +235,8 @@ inline keepPromises(t) {
   Each(f) {
     do
     :: !terms[t].isLeading ->
-      terms[t].to[f].kept = 0; terms[t].to[f].newest = 0; terms[t].to[f].firstUnused = 0; terms[t].to[f].isDeclined = false;
+      terms[t].to[f].kept = 0; terms[t].to[f].newest = 0;
+      terms[t].to[f].firstUnused = 0; terms[t].to[f].isDeclined = false;
       break
     :: terms[t].isLeading && terms[t].to[f].kept >> terms[t].promised > 1 -> terms[t].promised++
     :: else -> break
@@ -267,12 +276,12 @@ inline settle() {
   Config(log[m]) != AFTER && Config(log[m]) == ConfigAt(log[m], Own.commitIndex))
 #define IsPending(i) (IsLeader && i > Own.commitIndex && TermAt(log[m], i) == term[m])
 #define IsUnpromised(i) (IsLeader && i > Own.commitIndex && i > Own.notified && MayPromise(term[m], i))
-#define IsNewerTerm(t) (term[m] < t && t <= newestTerm)
+#define IsNewerTerm(t) (term[m] < t && t <= (VOTES -> TERMS : newestTerm))
 
 /* A former leader still sends every notice that it may send. */
 inline stopLeading(m) {
   if
-  :: terms[term[m]].leader == m ->
+  :: terms[term[m]].isLeading && terms[term[m]].leader == m ->
     terms[term[m]].isLeading = false;
     terms[term[m]].commitIndex = 0;
     terms[term[m]].promised = 0;
@@ -345,17 +354,14 @@ proctype Member(byte m) {
       :: IsLeader -> Own.promised = Own.notified
 #endif
       :: Pick(i, IsNewerTerm);
-        printf("%d receives a heartbeat of term %d\n", m, i);
+        printf("%d receives a message of term %d\n", m, i);
         d_step { enterTerm(m, i) }
       :: Own.leader != m && !Extends(log[m], Own.sent) ->
         printf("%d receives an entry from the leader of term %d\n", m, term[m]);
         d_step { receive() }
-      :: newestTerm < TERMS && disk[m] == log[m] ->
-        select(i : 3 .. (1 << MEMBERS) - 1);
-        printf("%d requests the votes of the set %d\n", m, i);
-        d_step { campaign(i) }
+      :: elect()
       fi;
-      d_step { i = 0; settle() }
+      d_step { i = 0; forgetVotes(); settle() }
     }
   od
 }
