@@ -4,6 +4,8 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.api.internal.Log;
 import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.raft.internal.common.context.MemberContext;
+import io.replistore.raft.internal.io.jraft.FollowerProgress;
+import io.replistore.raft.internal.io.jraft.election.FitnessReports;
 import io.replistore.raft.internal.io.jraft.fitness.LeaderFitness;
 import io.replistore.raft.internal.io.jraft.fitness.Successor;
 import io.replistore.raft.internal.io.jraft.node.Handover;
@@ -15,9 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Makes an unfit leader resign if a quorum without its slowness exists; see {@link LeaderFitness}.
- * A leader that is only slow to apply or read entries can be part of that quorum, because a
- * follower does neither before it acknowledges an entry.
+ * Makes an unfit leader resign by the {@link ResignationRule}.
  *
  * <p>This class asks the Raft node who leads, because the rest of the member learns that from the
  * apply thread, which may be stuck.
@@ -48,8 +48,7 @@ public final class Resignation {
   public void check() {
     LeaderFitness.Finding own = node.fitness().now();
     JRaftNode running = node.get();
-    // The debt of one long entry lasts for seconds, and a successor cannot shorten a past wait.
-    if (own.nanos() < LeaderFitness.UNFIT_NANOS || !own.isOngoing() || running == null) {
+    if (!ResignationRule.isUnfit(own) || running == null) {
       return;
     }
     long term = running.node().leadingTerm();
@@ -57,40 +56,30 @@ public final class Resignation {
         || (term == attemptedTerm && context.ticker().nanos() - attemptedNanos < pauseNanos)) {
       return;
     }
-    List<Successor> fitter =
-        running.followers().successors(context.members().voters()).stream()
-            .filter(voter -> running.node().fitness().hasReported(voter.id(), term))
-            .filter(voter ->
-                voter.isFitterThan(own.nanos()) && running.followers().hasMatched(voter.id()))
-            .toList();
-    if (!fitter.isEmpty() && gains(running, own) && isResigning.compareAndSet(false, true)) {
+    List<Successor> fitter = ResignationRule.successors(own, otherVoters(running, term), quorum());
+    if (!fitter.isEmpty() && isResigning.compareAndSet(false, true)) {
       context.timing().retries().soon(() -> attempt(running, term, own, fitter));
     }
   }
 
-  /**
-   * Whether another leader would have a prompt quorum, and this one cannot serve as well with it.
-   */
-  private boolean gains(JRaftNode running, LeaderFitness.Finding own) {
-    List<MemberId> voters = context.members().voters();
-    int followers = 0;
-    int stranded = 0;
-    for (MemberId id : voters) {
-      if (!id.equals(context.members().self())
-          && running.followers().asSuccessor(id).isFitterThan(own.nanos())) {
-        // A hung read of this leader's log or snapshot keeps a healthy voter from acknowledging.
-        boolean responds = running.followers().isResponding(id);
-        if (responds && !running.followers().needsSnapshot(id)) {
-          followers++;
-        } else if (responds || running.node().fitness().isStranded(id)) {
-          stranded++;
-        }
-      }
-    }
-    int quorum = voters.size() / 2 + 1;
-    return followers >= quorum
-        ? !own.isHiddenByFollowers()
-        : followers + stranded + (own.slowsAnyQuorum() ? 0 : 1) >= quorum;
+  private List<ResignationRule.Voter> otherVoters(JRaftNode running, long term) {
+    FollowerProgress followers = running.followers();
+    FitnessReports reports = running.node().fitness();
+    return context.members().voters().stream()
+        .filter(id -> !id.equals(context.members().self()))
+        .map(id ->
+            new ResignationRule.Voter(
+                followers.asSuccessor(id),
+                followers.isResponding(id),
+                followers.hasMatched(id),
+                reports.hasReported(id, term),
+                followers.needsSnapshot(id),
+                reports.isStranded(id)))
+        .toList();
+  }
+
+  private int quorum() {
+    return context.members().voters().size() / 2 + 1;
   }
 
   private void attempt(
@@ -105,7 +94,7 @@ public final class Resignation {
             own.cause(),
             TimeUnit.NANOSECONDS.toMillis(own.nanos()));
       }
-      resign(handover.prepareAndWait(running, term), running, term, fitter, isRetry);
+      resign(running, term, fitter, isRetry);
     } finally {
       pauseNanos =
           Math.min(
@@ -117,27 +106,23 @@ public final class Resignation {
     }
   }
 
-  /**
-   * A transfer first completes the successor's log. The node refuses one until it has applied the
-   * first entry of its term, and a transfer times out if this member cannot read the missing
-   * entries. An election needs neither, but only helps if another member can win it.
-   */
-  private void resign(
-      Handover.Prepared prepared,
-      JRaftNode running,
-      long term,
-      List<Successor> fitter,
-      boolean isRetry) {
-    Successor best = fitter.getFirst();
-    boolean canAnotherWin =
-        best.entriesMissing() == 0 || fitter.size() > context.members().voters().size() / 2;
-    boolean isTransferring =
-        !(isRetry && canAnotherWin)
-            && prepared.transferToAnyOf(fitter.stream().map(Successor::id).toList());
-    // Another transfer or a membership change gets the time until the retry to end.
-    boolean mayElect = isRetry || (running.isLeading() && !context.leadership().view().isLeading());
-    if (!isTransferring && canAnotherWin && mayElect && running.node().leadingTerm() == term) {
-      prepared.startElectionAt(best.id());
+  private void resign(JRaftNode running, long term, List<Successor> fitter, boolean isRetry) {
+    Handover.Prepared prepared = handover.prepareAndWait(running, term);
+    List<MemberId> ids = fitter.stream().map(Successor::id).toList();
+    boolean elects =
+        switch (ResignationRule.step(fitter, quorum(), isRetry)) {
+          case TRANSFER -> {
+            boolean _ = prepared.transferToAnyOf(ids);
+            yield false;
+          }
+          case TRANSFER_OR_ELECT ->
+              !prepared.transferToAnyOf(ids)
+                  && running.isLeading()
+                  && !context.leadership().view().isLeading();
+          case ELECT -> true;
+        };
+    if (elects && running.node().leadingTerm() == term) {
+      prepared.startElectionAt(ids.getFirst());
     }
   }
 }
