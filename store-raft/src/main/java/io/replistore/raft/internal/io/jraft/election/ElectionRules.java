@@ -37,6 +37,11 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogId;
  *       CrashFailover}), which shortens the failover.
  *   <li><b>A late message of an election does not make a follower forget its leader</b> (the patch
  *       {@code node-keep-leader}), because that follower's requests would wait for a heartbeat.
+ *   <li><b>The election timer also runs on learners</b>, because a promoted member may have to lead
+ *       before its promotion is settled.
+ *   <li><b>Timeouts grow on an overloaded machine</b> ({@link AdaptiveElectionTimeout}), and a
+ *       leader steps down only after two of them, because live members would otherwise suspect each
+ *       other.
  * </ol>
  */
 final class ElectionRules {
