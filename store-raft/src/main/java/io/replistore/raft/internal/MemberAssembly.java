@@ -406,6 +406,7 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
   /** Rejects new requests and fails pending ones. */
   void reject() {
     control.close();
+    base.threads().closeProcedures();
     space.close();
     requests.close(
         context.lifecycle().availability().isSuspended()

@@ -232,7 +232,7 @@ public final class ControlPlane implements ControlLoop.Round {
 
   private void onTable() {
     MemberTable table = context.members().table();
-    membership.onTable(table);
+    membership.onTable();
     node.onTable();
     membership.checkPeersSoon(table);
     health.updateReadinessSoon();

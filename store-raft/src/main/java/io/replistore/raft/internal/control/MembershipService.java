@@ -13,6 +13,7 @@ import io.replistore.raft.internal.common.context.LeaderTracker;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.context.NotLeaderSignal;
+import io.replistore.raft.internal.common.context.Procedures;
 import io.replistore.raft.internal.common.context.ReplicationControl;
 import io.replistore.raft.internal.common.identity.ClusterIdGuard;
 import io.replistore.raft.internal.common.peers.KnownPeers;
@@ -81,7 +82,8 @@ final class MembershipService {
     LocalState state = base.state();
     RaftProposer proposer = requests.proposer();
     KnownPeers peers = prober.known();
-    leader = new MembershipLeader(context, proposer, requests, prober, replication);
+    Procedures admin = base.threads().admin();
+    leader = new MembershipLeader(context, admin, proposer, requests, prober, replication);
     upgrade =
         new UpgradeClock(
             context,
@@ -140,12 +142,12 @@ final class MembershipService {
   }
 
   void onLeadership(LeaderTracker.View view) {
-    leader.onLeadership(view);
+    leader.wake();
     reporter.onLeadership(view);
   }
 
-  void onTable(MemberTable table) {
-    leader.onTable(table);
+  void onTable() {
+    leader.wake();
     driver.wake();
   }
 

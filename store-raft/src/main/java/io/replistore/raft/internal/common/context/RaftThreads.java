@@ -21,11 +21,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 public final class RaftThreads implements AutoCloseable {
   /**
    * How many requests of other members may wait for a thread, for each of {@link #raft}, {@link
-   * #serve} and {@link #urgent}.
+   * #serve}, {@link #urgent} and {@link #admin}.
    */
   private static final int REQUESTS_MAX = 20_000;
 
   private final List<ExecutorService> pools = new ArrayList<>();
+  private final List<Procedures> procedures = new ArrayList<>();
   private final ScopedTicker ticker;
   private final ExecutorService completer;
   private final ExecutorService calls;
@@ -35,6 +36,7 @@ public final class RaftThreads implements AutoCloseable {
   private final ExecutorService snapshots;
   private final Executor control;
   private final Executor space;
+  private final Procedures admin;
 
   /** Creates the pools, whose threads pass {@code gate} before each task. Owns {@code ticker}. */
   public RaftThreads(String prefix, ScopedTicker ticker, PauseGate gate) {
@@ -47,6 +49,13 @@ public final class RaftThreads implements AutoCloseable {
     snapshots = pool(prefix + "snapshot", 2, gate);
     control = pool(prefix + "control", 1, gate);
     space = pool(prefix + "space", 2, gate);
+    admin = procedures(rejecting(pool(prefix + "admin", 8, gate)), gate);
+  }
+
+  private Procedures procedures(Executor threads, PauseGate gate) {
+    Procedures created = new Procedures(threads, ticker, gate);
+    procedures.add(created);
+    return created;
   }
 
   private ExecutorService pool(String name, int size, PauseGate gate) {
@@ -122,6 +131,16 @@ public final class RaftThreads implements AutoCloseable {
     return control;
   }
 
+  /** Handles requests to change the members or to finalize an upgrade. */
+  public Procedures admin() {
+    return admin;
+  }
+
+  /** Ends the waits of all procedures, before the components that they use are closed. */
+  public void closeProcedures() {
+    procedures.forEach(Procedures::close);
+  }
+
   /** Starts snapshots and reads their files, which may take minutes. */
   public ExecutorService snapshots() {
     return snapshots;
@@ -135,6 +154,7 @@ public final class RaftThreads implements AutoCloseable {
   /** Cancels the timers and stops all threads. Queued tasks still run, within a time limit. */
   @Override
   public void close() {
+    closeProcedures();
     ticker.close();
     DaemonThreads.closeAll(pools);
   }

@@ -12,8 +12,6 @@ import io.replistore.api.error.QuorumAtRiskException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.core.internal.common.time.Deadline;
-import io.replistore.core.internal.common.time.OpenRequests;
-import io.replistore.core.internal.common.util.Futures;
 import io.replistore.core.internal.common.value.Outcome;
 import io.replistore.core.internal.engine.request.ReadBarrier;
 import io.replistore.core.internal.store.command.Command;
@@ -39,9 +37,8 @@ import io.replistore.raft.internal.common.context.MemberClock;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.context.NotLeaderSignal;
+import io.replistore.raft.internal.common.context.Procedures;
 import io.replistore.raft.internal.common.context.ReplicationControl;
-import io.replistore.raft.internal.common.context.Retries;
-import io.replistore.raft.internal.common.peers.Presence;
 import io.replistore.raft.internal.common.peers.Prober;
 import io.replistore.raft.internal.common.wire.MemberChangeCodec.Request;
 import io.replistore.raft.internal.common.wire.MemberSettings;
@@ -50,17 +47,20 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Handles membership change requests while this member is the leader. It rejects a change that
  * would put the quorum at risk; otherwise it starts the change and responds when {@link
  * MemberChangeDriver} has completed it. A retry, which has the same number, waits for the change
  * that the first attempt started.
+ *
+ * <p>The public methods do not block. Each request runs as one of the {@link Procedures}.
  */
 public final class MembershipLeader {
   /** A learner can be promoted when it has this many percent of the leader's log, as in etcd. */
@@ -82,13 +82,17 @@ public final class MembershipLeader {
   private final Prober prober;
   private final ReplicationControl replication;
 
+  private final Procedures procedures;
   private final MemberClock clock;
   private final Duration requestTimeout;
-  private final Retries retries;
-  private final OpenRequests<Waiter> waiters;
+
+  /** Completes when the table or the leader changes, and is then replaced. */
+  private final AtomicReference<CompletableFuture<Void>> nextWake =
+      new AtomicReference<>(new CompletableFuture<>());
 
   public MembershipLeader(
       MemberContext context,
+      Procedures procedures,
       RaftProposer proposer,
       ReadBarrier barrier,
       Prober prober,
@@ -100,50 +104,14 @@ public final class MembershipLeader {
     this.prober = prober;
     this.replication = replication;
 
+    this.procedures = procedures;
     this.clock = context.timing();
     this.requestTimeout = context.config().requestTimeout();
-    this.waiters = new OpenRequests<>(context.ticker(), Duration.ZERO);
-    this.retries = context.timing().retries();
   }
 
-  /**
-   * Makes a change initiated by this leader, unless another one is in progress.
-   *
-   * @return see {@link #change(Request, Duration)}
-   */
-  public CompletableFuture<MemberTable> change(MemberChange change) {
-    return begin(new Request(ChangeNumbers.ofLeader(), change), requestTimeout);
-  }
-
-  /**
-   * Admits an instance. If an unreachable member had its address, that member is no longer there
-   * but may be elsewhere, so it only loses the address and keeps its vote.
-   */
-  public CompletableFuture<MemberTable> admit(AddLearner add) {
-    return members.table().members().stream()
-        .filter(member -> member.address().equals(add.address()))
-        .map(MemberEntry::id)
-        .findFirst()
-        .map(before -> releaseAddress(before, add).thenCompose(done -> change(add)))
-        .orElseGet(() -> change(add));
-  }
-
-  /**
-   * Does nothing if {@code before} responds or {@code add} does not; {@code add} is then rejected.
-   */
-  private CompletableFuture<?> releaseAddress(MemberId before, AddLearner add) {
-    CompletableFuture<Boolean> isSilent =
-        prober.poll(before, prober.timeout()).thenApply(Optional::isEmpty);
-    return isAt(add.id(), add.address(), prober.timeout())
-        .thenCombine(isSilent, Boolean::logicalAnd)
-        .thenCompose(isGone ->
-            isGone
-                ? change(new Move(before, MemberAddresses.nowhere(before)))
-                : CompletableFuture.completedFuture(members.table()));
-  }
-
-  private CompletableFuture<Boolean> isAt(MemberId id, String address, Duration limit) {
-    return prober.lookAt(id, address, limit).thenApply(Presence::isReachable);
+  /** The table or the leader has changed. */
+  public void wake() {
+    nextWake.getAndSet(new CompletableFuture<>()).complete(null);
   }
 
   /**
@@ -154,174 +122,151 @@ public final class MembershipLeader {
    *     was begun but its result is not known
    */
   public CompletableFuture<MemberTable> change(Request request, Duration timeout) {
-    Deadline deadline = clock.deadline(timeout);
-    return confirmRejection(request.change(), timeout)
-        .thenCompose(confirmed -> begin(request, deadline.left()))
-        .exceptionallyCompose(rejection ->
-            Futures.cause(rejection) instanceof MembershipChangeInProgressException
-                ? changeLater(request, deadline, rejection)
-                : CompletableFuture.failedFuture(rejection));
+    return procedures.serve(timeout, deadline -> executeInTurn(request, deadline));
+  }
+
+  /**
+   * Makes a change that this leader has planned in its current term, unless another one is in
+   * progress.
+   *
+   * @return see {@link #change(Request, Duration)}
+   */
+  public CompletableFuture<MemberTable> change(MemberChange change) {
+    LeaderTracker.View view = leadership.view();
+    return procedures.serve(requestTimeout, deadline -> execute(own(change), view, deadline));
+  }
+
+  /**
+   * Admits an instance. If an unreachable member had its address, that member is no longer there
+   * but may be elsewhere, so it only loses the address and keeps its vote.
+   */
+  public CompletableFuture<MemberTable> admit(AddLearner add) {
+    LeaderTracker.View view = leadership.view();
+    return procedures.serve(
+        requestTimeout,
+        deadline -> {
+          for (MemberEntry before : members.table().members()) {
+            if (before.address().equals(add.address()) && hasLeftAddress(before.id(), add)) {
+              execute(
+                  own(new Move(before.id(), MemberAddresses.nowhere(before.id()))), view, deadline);
+            }
+          }
+          return execute(own(add), view, deadline);
+        });
+  }
+
+  private static Request own(MemberChange change) {
+    return new Request(ChangeNumbers.ofLeader(), change);
+  }
+
+  /** False if {@code before} responds or {@code add} does not; {@code add} is then rejected. */
+  private boolean hasLeftAddress(MemberId before, AddLearner add) {
+    CompletableFuture<Optional<MemberReport>> report = prober.poll(before, prober.timeout());
+    return isAt(add.id(), add.address(), prober.timeout()) && procedures.await(report).isEmpty();
+  }
+
+  private boolean isAt(MemberId id, String address, Duration limit) {
+    return procedures.await(prober.lookAt(id, address, limit)).isReachable();
+  }
+
+  /**
+   * Waits for a change in progress if a leader initiated it, because applications cannot predict
+   * those.
+   */
+  private MemberTable executeInTurn(Request request, Deadline deadline) throws NotLeaderSignal {
+    while (true) {
+      confirmRejection(request.change(), deadline);
+      try {
+        return execute(request, leadership.view(), deadline);
+      } catch (MembershipChangeInProgressException rejection) {
+        Optional<Long> pending = members.table().pending().map(Pending::number);
+        if (pending.isPresent() && !ChangeNumbers.isOfLeader(pending.get())) {
+          throw rejection;
+        }
+        pending.ifPresent(number -> awaitSettled(number, deadline));
+        if (deadline.isOver()) {
+          throw rejection;
+        }
+      }
+    }
   }
 
   /**
    * A rejection never reaches the log, so it is a read and must be linearizable: a deposed leader
    * would reject from a table that lacks changes which the caller has already made.
    */
-  private CompletableFuture<Void> confirmRejection(MemberChange change, Duration timeout) {
+  private void confirmRejection(MemberChange change, Deadline deadline) throws NotLeaderSignal {
     try {
       members.table().check(change);
-    } catch (StoreException rejection) {
-      if (leadership.view().isLeading()) {
-        return barrier
-            .await(timeout.dividedBy(2))
-            .exceptionallyCompose(failure -> CompletableFuture.failedFuture(new NotLeaderSignal()));
+    } catch (StoreException _) {
+      if (leadership.view().isLeading()
+          && !procedures.succeeds(barrier.await(deadline.left().dividedBy(2)))) {
+        throw new NotLeaderSignal();
       }
     }
-    return CompletableFuture.completedFuture(null);
   }
 
-  /**
-   * Waits for the change in progress if a leader initiated it, because applications cannot predict
-   * those, and then makes this change.
-   */
-  private CompletableFuture<MemberTable> changeLater(
-      Request request, Deadline deadline, Throwable rejection) {
-    Optional<Pending> pending = members.table().pending();
-    if (pending.isPresent() && !ChangeNumbers.isOfLeader(pending.get().number())) {
-      return CompletableFuture.failedFuture(rejection);
-    }
-    return pending
-        .map(one -> new Request(one.number(), one.change()))
-        .map(one -> awaitSettled(one, deadline.left()))
-        .orElseGet(() -> CompletableFuture.completedFuture(members.table()))
-        .handle((table, failure) -> deadline.left())
-        .thenCompose(left ->
-            left.isZero() ? CompletableFuture.failedFuture(rejection) : change(request, left));
-  }
-
-  private CompletableFuture<MemberTable> begin(Request request, Duration timeout) {
-    LeaderTracker.View view = leadership.view();
-    if (!view.isLeading()) {
-      return CompletableFuture.failedFuture(new NotLeaderSignal());
-    }
+  private MemberTable execute(Request request, LeaderTracker.View view, Deadline deadline)
+      throws NotLeaderSignal {
     MemberTable table = members.table();
-    if (table.isEmpty()) {
-      // This member is still bootstrapping the cluster.
-      return CompletableFuture.failedFuture(new NotLeaderSignal());
+    // The table is empty while this member is still bootstrapping the cluster.
+    if (!view.isLeading() || table.isEmpty()) {
+      throw new NotLeaderSignal();
     }
     long number = request.number();
-    if (table.isPending(number) || table.settled(number).isPresent()) {
-      return whenSettled(request, timeout);
+    if (!table.isPending(number) && table.settled(number).isEmpty()) {
+      Duration responseTimeout = responseTimeout(deadline);
+      check(table, request.change(), responseTimeout);
+      MemberChange change = withIncarnation(table, request.change(), responseTimeout);
+      propose(new Command.BeginMemberChange(number, change), view.term(), deadline);
     }
-    Duration responseTimeout = responseTimeout(timeout);
-    return check(table, request.change(), responseTimeout)
-        .thenCompose(checked -> complete(table, request.change(), responseTimeout))
-        .thenCompose(change ->
-            proposer.proposeInTerm(
-                new Command.BeginMemberChange(number, change), view.term(), timeout))
-        .thenCompose(outcome -> afterBegin(outcome, request, timeout));
+    return awaitResult(request, deadline);
   }
 
   /** How long to wait for members, leaving time to report that they did not respond. */
-  private Duration responseTimeout(Duration timeout) {
-    Duration half = timeout.dividedBy(2);
+  private Duration responseTimeout(Deadline deadline) {
+    Duration half = deadline.left().dividedBy(2);
     return Collections.max(
         List.of(prober.timeout(), Collections.min(List.of(RESPONSE_TIME_MIN, half))));
   }
 
-  private CompletableFuture<MemberTable> afterBegin(
-      Outcome outcome, Request request, Duration timeout) {
-    return outcome instanceof Outcome.Rejected rejected
-        ? CompletableFuture.failedFuture(rejected.reason())
-        : whenSettled(request, timeout);
+  /** Throws the reason if {@code change} cannot be begun now. */
+  private void check(MemberTable table, MemberChange change, Duration responseTimeout) {
+    table.check(change);
+    if (needsAutopilot(change) && !table.version().supports(Feature.AUTOPILOT)) {
+      throw new UnavailableException(
+          "some members may run an older release that does not support this change");
+    }
+    switch (change) {
+      case Promote _ -> {
+        checkReady(change.member(), responseTimeout);
+        Set<MemberId> after = new TreeSet<>(members.voters());
+        after.add(change.member());
+        checkServing(after, quorumOf(after.size()), responseTimeout);
+      }
+      case Demote _, Forget _, Remove _, Renew _ -> checkOtherVoters(change, responseTimeout);
+      case Bootstrap _, AddLearner _, Hold _, Move _, Relocate _ -> {}
+    }
   }
 
-  /** Queries a new member's incarnation. A member that is not running yet is renewed later. */
-  private CompletableFuture<MemberChange> complete(
-      MemberTable table, MemberChange change, Duration responseTimeout) {
-    if (!(change instanceof AddLearner add) || !table.version().supports(Feature.INCARNATIONS)) {
-      return CompletableFuture.completedFuture(change);
-    }
-    return isAt(add.id(), add.address(), responseTimeout)
-        .thenCompose(
-            isThere -> isThere ? CompletableFuture.completedFuture(null) : checkNotElsewhere(add))
-        .thenApply(checked -> prober.known().get(add.id()).incarnation().orElse(Incarnation.FIRST))
-        .thenApply(known -> new AddLearner(add.id(), add.address(), known));
-  }
-
-  /**
-   * Fails if an instance with that name is waiting at another address. It is not the intended one,
-   * but may be a forgotten member that is still running, which would be found there and rejoin.
-   */
-  private CompletableFuture<?> checkNotElsewhere(AddLearner add) {
-    Optional<String> other =
-        prober.known().table().newcomers(members.table()).stream()
-            .filter(one -> one.member().equals(add.id()) && !one.address().equals(add.address()))
-            .map(MemberSettings::address)
-            .findFirst();
-    if (other.isEmpty()) {
-      return CompletableFuture.completedFuture(null);
-    }
-    Member instance = new Member(add.id(), other.get(), false);
-    return isAt(add.id(), other.get(), prober.timeout())
-        .thenAccept(isElsewhere -> {
-          if (isElsewhere) {
-            throw new MemberExistsException(instance);
-          }
-        });
-  }
-
-  /** Checks whether {@code change} can be begun now; fails with the reason if not. */
-  private CompletableFuture<?> check(
-      MemberTable table, MemberChange change, Duration responseTimeout) {
-    try {
-      table.check(change);
-    } catch (StoreException e) {
-      return CompletableFuture.failedFuture(e);
-    }
-    if (change instanceof Promote promote) {
-      return checkReady(promote.id(), responseTimeout)
-          .thenCompose(ready -> checkQuorum(promote.id(), true, responseTimeout));
-    }
-    if (change instanceof Renew && members.voters().contains(change.member())) {
-      return checkQuorumWithout(change.member(), responseTimeout);
-    }
-    boolean needsAutopilot =
-        switch (change) {
-          case Demote _, Forget _, Hold _ -> true;
-          case Bootstrap _, AddLearner _, Promote _, Renew _, Remove _, Move _, Relocate _ -> false;
-        };
-    if (needsAutopilot && !table.version().supports(Feature.AUTOPILOT)) {
-      return CompletableFuture.failedFuture(
-          new UnavailableException(
-              "some members may run an older release that does not support this change"));
-    }
-    return takesVote(change)
-        ? checkQuorum(change.member(), false, responseTimeout)
-        : CompletableFuture.completedFuture(null);
-  }
-
-  private boolean takesVote(MemberChange change) {
+  private static boolean needsAutopilot(MemberChange change) {
     return switch (change) {
-      case Demote _, Forget _, Remove _ -> members.voters().contains(change.member());
-      case Bootstrap _, AddLearner _, Promote _, Renew _, Hold _, Move _, Relocate _ -> false;
+      case Demote _, Forget _, Hold _ -> true;
+      case Bootstrap _, AddLearner _, Promote _, Renew _, Remove _, Move _, Relocate _ -> false;
     };
   }
 
   /**
-   * Fails unless the learner has most of the log and is not being sent a snapshot: promoting
+   * Throws unless the learner has most of the log and is not being sent a snapshot: promoting
    * restarts the replication to it, and the snapshot would have to be sent again.
    */
-  private CompletableFuture<?> checkReady(MemberId learner, Duration responseTimeout) {
+  private void checkReady(MemberId learner, Duration responseTimeout) {
     long leaderIndex = prober.self().committedIndex();
-    return prober
-        .poll(learner, responseTimeout)
-        .thenApply(report -> report.map(MemberReport::appliedIndex).orElse(0L))
-        .thenAccept(matched -> {
-          if (!isReady(matched, leaderIndex) || replication.isSendingSnapshot(learner)) {
-            throw new LearnerNotReadyException(learner, matched, leaderIndex);
-          }
-        });
+    Optional<MemberReport> report = procedures.await(prober.poll(learner, responseTimeout));
+    long matched = report.map(MemberReport::appliedIndex).orElse(0L);
+    if (!isReady(matched, leaderIndex) || replication.isSendingSnapshot(learner)) {
+      throw new LearnerNotReadyException(learner, matched, leaderIndex);
+    }
   }
 
   /** Whether a learner with {@code applied} entries of the log has most of it. */
@@ -329,147 +274,121 @@ public final class MembershipLeader {
     return applied > 0 && applied >= leaderIndex * READY_PERCENT / 100;
   }
 
-  /** Polls all members that would be voters after the change, and fails if too few respond. */
-  private CompletableFuture<?> checkQuorum(
-      MemberId changed, boolean added, Duration responseTimeout) {
-    Set<MemberId> after = new TreeSet<>(members.voters());
-    if (added) {
-      after.add(changed);
-    } else {
-      after.remove(changed);
+  /**
+   * Throws if {@code change} takes a vote, and too few of the other voters respond. For a
+   * readmission they must be a quorum of the current voters. Otherwise it would stay in the log
+   * until the member's old directory returns, and then remove the very vote that has restored the
+   * quorum.
+   */
+  private void checkOtherVoters(MemberChange change, Duration responseTimeout) {
+    Set<MemberId> others = new TreeSet<>(members.voters());
+    if (others.remove(change.member())) {
+      int voters = change instanceof Renew ? others.size() + 1 : others.size();
+      checkServing(others, quorumOf(voters), responseTimeout);
     }
-    return checkServing(after, after.size() / 2 + 1, responseTimeout);
+  }
+
+  private static int quorumOf(int voters) {
+    return voters / 2 + 1;
+  }
+
+  private void checkServing(Set<MemberId> voters, int quorum, Duration responseTimeout) {
+    Set<MemberId> responding =
+        procedures.await(prober.serving(List.copyOf(voters), quorum, responseTimeout));
+    if (responding.size() < quorum) {
+      Set<MemberId> silent = new HashSet<>(voters);
+      silent.removeAll(responding);
+      throw new QuorumAtRiskException(quorum, responding, silent);
+    }
+  }
+
+  /** Queries a new member's incarnation. A member that is not running yet is renewed later. */
+  private MemberChange withIncarnation(
+      MemberTable table, MemberChange change, Duration responseTimeout) {
+    if (!(change instanceof AddLearner add) || !table.version().supports(Feature.INCARNATIONS)) {
+      return change;
+    }
+    if (!isAt(add.id(), add.address(), responseTimeout)) {
+      checkNotElsewhere(add);
+    }
+    int incarnation = prober.known().get(add.id()).incarnation().orElse(Incarnation.FIRST);
+    return new AddLearner(add.id(), add.address(), incarnation);
   }
 
   /**
-   * Fails unless the other voters can commit without {@code lost}. Otherwise the readmission would
-   * stay in the log until the old directory of {@code lost} returns, and then remove the very vote
-   * that has restored the quorum.
+   * Throws if an instance with that name is waiting at another address. It is not the intended one,
+   * but may be a forgotten member that is still running, which would be found there and rejoin.
    */
-  private CompletableFuture<?> checkQuorumWithout(MemberId lost, Duration responseTimeout) {
-    Set<MemberId> others = new TreeSet<>(members.voters());
-    int quorum = others.size() / 2 + 1;
-    others.remove(lost);
-    return checkServing(others, quorum, responseTimeout);
-  }
-
-  private CompletableFuture<?> checkServing(
-      Set<MemberId> voters, int quorum, Duration responseTimeout) {
-    return prober
-        .serving(List.copyOf(voters), quorum, responseTimeout)
-        .thenAccept(responding -> {
-          if (responding.size() < quorum) {
-            Set<MemberId> silent = new HashSet<>(voters);
-            silent.removeAll(responding);
-            throw new QuorumAtRiskException(quorum, responding, silent);
-          }
-        });
-  }
-
-  private CompletableFuture<MemberTable> whenSettled(Request request, Duration timeout) {
-    CompletableFuture<MemberTable> settled = awaitSettled(request, timeout);
-    if (!(request.change() instanceof Promote promote)) {
-      return settled;
+  private void checkNotElsewhere(AddLearner add) {
+    Optional<String> other =
+        prober.known().table().newcomers(members.table()).stream()
+            .filter(one -> one.member().equals(add.id()) && !one.address().equals(add.address()))
+            .map(MemberSettings::address)
+            .findFirst();
+    if (other.isPresent() && isAt(add.id(), other.get(), prober.timeout())) {
+      throw new MemberExistsException(new Member(add.id(), other.get(), false));
     }
-    Deadline deadline = clock.deadline(timeout.dividedBy(2));
-    return settled.thenCompose(table -> {
-      CompletableFuture<Void> known = new CompletableFuture<>();
-      awaitKnowsOfVote(promote.id(), deadline, known);
-      return known.thenApply(done -> table);
-    });
+  }
+
+  private void propose(Command command, long term, Deadline deadline) {
+    Outcome outcome = procedures.await(proposer.proposeInTerm(command, term, deadline.left()));
+    if (outcome instanceof Outcome.Rejected rejected) {
+      throw rejected.reason();
+    }
+  }
+
+  private MemberTable awaitResult(Request request, Deadline deadline) {
+    MemberTable table = awaitSettled(request.number(), deadline);
+    Optional<MemberTable.Settled> settled = table.settled(request.number());
+    if (settled.isEmpty()) {
+      throw new IndeterminateException(
+          deadline.isOver()
+              ? "the membership change did not finish in time"
+              : "leadership was lost before the change was finished");
+    }
+    if (!settled.get().done()) {
+      throw takenBack(request.change().member());
+    }
+    if (request.change() instanceof Promote promote) {
+      awaitKnowsOfVote(promote.id(), clock.deadline(deadline.left().dividedBy(2)));
+    }
+    return table;
+  }
+
+  /**
+   * Returns the table once the change is settled, the deadline has passed, or this member has lost
+   * its leadership. The next leader then completes the change.
+   */
+  private MemberTable awaitSettled(long number, Deadline deadline) {
+    while (true) {
+      // In this order, so that no change between two lines is missed.
+      CompletableFuture<Void> wake = Objects.requireNonNull(nextWake.get());
+      boolean isLeading = leadership.view().isLeading();
+      MemberTable table = members.table();
+      if (table.settled(number).isPresent() || !isLeading || !procedures.await(wake, deadline)) {
+        return table;
+      }
+    }
+  }
+
+  /** The only change that is ever undone is a promotion, whose learner was too slow. */
+  private StoreException takenBack(MemberId learner) {
+    long applied =
+        prober.known().get(learner).lastReport().map(MemberReport::appliedIndex).orElse(0L);
+    return new LearnerNotReadyException(learner, applied, prober.self().committedIndex());
   }
 
   /** So that a promoted member accepts requests when the caller gets the response. */
-  private void awaitKnowsOfVote(MemberId id, Deadline deadline, CompletableFuture<Void> known) {
-    Retries.begin(
-        () -> prober.poll(id, prober.timeout()),
-        (report, error) -> {
-          if (error != null
-              || report.filter(one -> one.role() == Role.LEARNER).isEmpty()
-              || deadline.isOver()) {
-            known.complete(null);
-          } else {
-            retries.after(
-                PROMOTION_POLL,
-                new CompletableFuture<>(),
-                () -> awaitKnowsOfVote(id, deadline, known));
-          }
-        });
-  }
-
-  private CompletableFuture<MemberTable> awaitSettled(Request request, Duration timeout) {
-    Waiter waiter = new Waiter(request, clock.deadline(timeout));
-    waiters.add(waiter);
-    // Register before checking, so that a change between the two lines is not missed.
-    waiter.checkProgress(members.table());
-    if (!leadership.view().isLeading()) {
-      waiter.lose();
-    }
-    return waiter.future;
-  }
-
-  public void onTable(MemberTable table) {
-    waiters.forEach(waiter -> waiter.checkProgress(table));
-  }
-
-  /**
-   * The leader has changed. If this member is no longer the leader, the next leader completes its
-   * changes.
-   */
-  public void onLeadership(LeaderTracker.View view) {
-    if (!view.isLeading()) {
-      waiters.forEach(Waiter::lose);
+  private void awaitKnowsOfVote(MemberId id, Deadline deadline) {
+    while (reportsAsLearner(id) && !deadline.isOver()) {
+      procedures.sleep(PROMOTION_POLL);
     }
   }
 
-  /** A request that waits until its change is complete. */
-  private final class Waiter implements OpenRequests.Request {
-    final CompletableFuture<MemberTable> future = new CompletableFuture<>();
-    private final Request request;
-    private final Deadline deadline;
-
-    Waiter(Request request, Deadline deadline) {
-      this.request = request;
-      this.deadline = deadline;
-    }
-
-    void checkProgress(MemberTable table) {
-      Optional<Boolean> isDone = table.settled(request.number()).map(settled -> settled.done());
-      isDone.ifPresent(done -> end(table, done ? null : takenBack()));
-    }
-
-    /**
-     * The failure of a change that was undone. This is always a promotion, whose learner was too
-     * slow.
-     */
-    private StoreException takenBack() {
-      MemberId learner = request.change().member();
-      long applied =
-          prober.known().get(learner).lastReport().map(MemberReport::appliedIndex).orElse(0L);
-      return new LearnerNotReadyException(learner, applied, prober.self().committedIndex());
-    }
-
-    void lose() {
-      end(null, new IndeterminateException("leadership was lost before the change was finished"));
-    }
-
-    private void end(@Nullable MemberTable table, @Nullable StoreException failure) {
-      waiters.remove(this);
-      if (failure == null) {
-        future.complete(table);
-      } else {
-        future.completeExceptionally(failure);
-      }
-    }
-
-    @Override
-    public long deadlineNanos() {
-      return deadline.nanos();
-    }
-
-    @Override
-    public void expire() {
-      end(null, new IndeterminateException("the membership change did not finish in time"));
-    }
+  private boolean reportsAsLearner(MemberId id) {
+    CompletableFuture<Optional<MemberReport>> poll = prober.poll(id, prober.timeout());
+    // The promotion is committed, so a failure here must not fail the request.
+    return procedures.succeeds(poll)
+        && poll.join().filter(report -> report.role() == Role.LEARNER).isPresent();
   }
 }

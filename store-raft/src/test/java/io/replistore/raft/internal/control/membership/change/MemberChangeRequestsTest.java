@@ -13,6 +13,7 @@ import io.replistore.core.internal.store.members.MemberTable;
 import io.replistore.core.internal.store.members.MemberTableHolder;
 import io.replistore.raft.internal.common.context.FakeContext;
 import io.replistore.raft.internal.common.context.FakePort;
+import io.replistore.raft.internal.common.context.FakeProcedures;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.context.ReplicationControl;
 import io.replistore.raft.internal.control.health.FakeHealth;
@@ -38,6 +39,7 @@ class MemberChangeRequestsTest {
           context.get(),
           new MembershipLeader(
               context.get(),
+              new FakeProcedures(context.ticker).get(),
               new RaftProposer(
                   context.get(), new FakePort(), new NoClock(), () -> 0, context.readYourWrites()),
               timeout -> CompletableFuture.completedFuture(null),

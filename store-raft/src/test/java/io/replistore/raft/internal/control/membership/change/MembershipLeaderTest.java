@@ -3,6 +3,7 @@ package io.replistore.raft.internal.control.membership.change;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.cluster.MemberId;
+import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.LearnerNotReadyException;
 import io.replistore.api.error.MemberExistsException;
 import io.replistore.api.error.MemberNotFoundException;
@@ -17,6 +18,7 @@ import io.replistore.core.internal.store.members.MemberTableHolder;
 import io.replistore.raft.internal.common.context.FakeCalls;
 import io.replistore.raft.internal.common.context.FakeContext;
 import io.replistore.raft.internal.common.context.FakePort;
+import io.replistore.raft.internal.common.context.FakeProcedures;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.context.NotLeaderSignal;
 import io.replistore.raft.internal.common.context.ReplicationControl;
@@ -38,6 +40,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -51,6 +54,7 @@ class MembershipLeaderTest {
 
   private final Members members = new Members("c", A, Map.of(A, "h:1"));
   private final FakeContext context = new FakeContext(members);
+  @RegisterExtension final FakeProcedures procedures = new FakeProcedures(context.ticker);
   private final FakePort port = new FakePort();
   private final FakeCalls calls = context.calls;
   private final Prober prober = FakeHealth.prober(context.get(), () -> COMMITTED);
@@ -59,6 +63,7 @@ class MembershipLeaderTest {
   private final MembershipLeader leader =
       new MembershipLeader(
           context.get(),
+          procedures.get(),
           new RaftProposer(
               context.get(), port, new NoClock(), () -> COMMITTED, context.readYourWrites()),
           timeout -> barrier,
@@ -100,10 +105,16 @@ class MembershipLeaderTest {
     context.leadership.lead(1);
   }
 
+  /** Lets {@code request} run until it waits or ends. */
+  private CompletableFuture<MemberTable> run(CompletableFuture<MemberTable> request) {
+    procedures.run();
+    return request;
+  }
+
   /** Requests the promotion of b, which reports that it has applied {@code index}. */
   private CompletableFuture<MemberTable> promote(long index) {
     CompletableFuture<MemberTable> promoted =
-        leader.change(new Request(3, new MemberChange.Promote(B)), Duration.ofSeconds(5));
+        run(leader.change(new Request(3, new MemberChange.Promote(B)), Duration.ofSeconds(5)));
     respondAll(index);
     return promoted;
   }
@@ -125,6 +136,7 @@ class MembershipLeaderTest {
         .get(requested)
         .response()
         .complete(new RpcCodec.Response.Done(new RpcCodec.Payload(response)));
+    procedures.run();
   }
 
   @Test
@@ -154,7 +166,7 @@ class MembershipLeaderTest {
   private CompletableFuture<MemberTable> promoteUnknown() {
     Request request =
         new Request(ChangeNumbers.ofApplication(), new MemberChange.Promote(MemberId.of("x")));
-    return leader.change(request, Duration.ofSeconds(5));
+    return run(leader.change(request, Duration.ofSeconds(5)));
   }
 
   @Test
@@ -184,7 +196,8 @@ class MembershipLeaderTest {
 
   private void publish(MemberTable table) {
     holder.publish(table);
-    leader.onTable(table);
+    leader.wake();
+    procedures.run();
   }
 
   /** The leader may only now have detected that b was opened after it was added. */
@@ -211,6 +224,50 @@ class MembershipLeaderTest {
         .failsWithin(Duration.ZERO)
         .withThrowableThat()
         .withCauseInstanceOf(MembershipChangeInProgressException.class);
+  }
+
+  /** A retry of the removal of b, which has been begun. */
+  private CompletableFuture<MemberTable> awaitRemoval() {
+    publish(holder.table().begin(4, new MemberChange.Remove(B)));
+    return remove("b");
+  }
+
+  @Test
+  void change_isPending_returnsTheTableOnceSettled() {
+    CompletableFuture<MemberTable> removed = awaitRemoval();
+    assertThat(removed).isNotDone();
+
+    publish(holder.table().settle(4, true));
+
+    assertThat(removed).isCompletedWithValue(holder.table());
+    assertThat(port.proposals).isEmpty();
+  }
+
+  @Test
+  void change_isNotSettledInTime_isIndeterminate() {
+    CompletableFuture<MemberTable> removed = awaitRemoval();
+
+    procedures.advance(Duration.ofSeconds(5));
+
+    assertIndeterminate(removed, "did not finish in time");
+  }
+
+  @Test
+  void change_leadershipIsLost_isIndeterminate() {
+    CompletableFuture<MemberTable> removed = awaitRemoval();
+
+    context.leadership.stopLeading();
+    leader.wake();
+
+    assertIndeterminate(removed, "leadership was lost");
+  }
+
+  private void assertIndeterminate(CompletableFuture<MemberTable> request, String reason) {
+    assertThat(run(request))
+        .failsWithin(Duration.ZERO)
+        .withThrowableThat()
+        .withCauseInstanceOf(IndeterminateException.class)
+        .withMessageContaining(reason);
   }
 
   /** Of the four remaining voters, this member and two others suffice; the last may be slow. */
@@ -240,7 +297,7 @@ class MembershipLeaderTest {
 
   private CompletableFuture<MemberTable> remove(String name) {
     MemberChange change = new MemberChange.Remove(MemberId.of(name));
-    return leader.change(new Request(4, change), Duration.ofSeconds(5));
+    return run(leader.change(new Request(4, change), Duration.ofSeconds(5)));
   }
 
   /** It responds, but cannot contribute to a commit. */
@@ -264,7 +321,7 @@ class MembershipLeaderTest {
   void renew_oneOfTwoVoters_isRejected() {
     bootstrap("a", "b");
 
-    assertThat(leader.change(new MemberChange.Renew(B, 7)))
+    assertThat(run(leader.change(new MemberChange.Renew(B, 7))))
         .failsWithin(Duration.ZERO)
         .withThrowableThat()
         .withCauseInstanceOf(QuorumAtRiskException.class);
@@ -275,7 +332,7 @@ class MembershipLeaderTest {
   void renew_oneOfThreeVoters_startsOnceTheThirdResponds() {
     bootstrap("a", "b", "c");
 
-    CompletableFuture<MemberTable> renewed = leader.change(new MemberChange.Renew(B, 7));
+    CompletableFuture<MemberTable> renewed = run(leader.change(new MemberChange.Renew(B, 7)));
 
     assertThat(port.proposals).isEmpty();
     respondAs(MemberId.of("c"), true);
@@ -288,7 +345,7 @@ class MembershipLeaderTest {
     List<MemberEntry> founders =
         List.of(new MemberEntry(A, "h:1", true), new MemberEntry(B, "h:2", true));
     publish(MemberTable.EMPTY.begin(1, new MemberChange.Bootstrap(founders, 5)));
-    return leader.admit(D_AT_B);
+    return run(leader.admit(D_AT_B));
   }
 
   private void respondAs(MemberId requested, boolean isThere) {
@@ -297,6 +354,7 @@ class MembershipLeaderTest {
         respond(calls.calls.indexOf(call), COMMITTED);
       } else if (call.target().equals(requested)) {
         call.response().completeExceptionally(new TimeoutException());
+        procedures.run();
       }
     }
   }
