@@ -92,7 +92,7 @@ final class MembershipService {
             state.duties().get(DutyKind.UPGRADE_PROGRESS),
             loop);
     finalizer =
-        new UpgradeFinalizer(context, prober, proposer::proposeInTerm, requests, this::rejection);
+        new UpgradeFinalizer(context, admin, prober, proposer::proposeInTerm, this::rejection);
     driver =
         new MemberChangeDriver(
             context,

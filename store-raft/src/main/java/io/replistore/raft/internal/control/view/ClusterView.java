@@ -246,8 +246,14 @@ public final class ClusterView implements ClusterState {
     if (Thread.currentThread().isInterrupted()) {
       throw new UnavailableException("interrupted; the upgrade was not finalized");
     }
-    Deadline deadline = parts.context().timing().deadline(config().requestTimeout());
-    MembershipView.await(parts.finalizer().request(deadline), deadline, true);
+    ClusterParts current = parts;
+    if (current.finalizer().needsRequest()) {
+      Deadline deadline = current.context().timing().deadline(config().requestTimeout());
+      MembershipView.await(current.finalizer().request(deadline), deadline, true);
+      // It is committed, even if this member is slow to apply it.
+      MembershipView.await(
+          current.barrier().await(deadline.left()).exceptionally(_ -> null), deadline, true);
+    }
   }
 
   @Override

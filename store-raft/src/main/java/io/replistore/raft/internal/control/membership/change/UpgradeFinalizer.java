@@ -7,7 +7,6 @@ import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.core.internal.common.time.Deadline;
 import io.replistore.core.internal.common.value.Outcome;
-import io.replistore.core.internal.engine.request.ReadBarrier;
 import io.replistore.core.internal.store.command.Command;
 import io.replistore.core.internal.store.members.ClusterVersion;
 import io.replistore.core.internal.store.members.MemberChange;
@@ -18,6 +17,7 @@ import io.replistore.raft.internal.common.context.LeaderTracker;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.NotLeaderSignal;
 import io.replistore.raft.internal.common.context.PeerCalls;
+import io.replistore.raft.internal.common.context.Procedures;
 import io.replistore.raft.internal.common.peers.Prober;
 import io.replistore.raft.internal.common.wire.PeerCall;
 import java.time.Duration;
@@ -27,59 +27,57 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Ends the rollback window on request. No method blocks. */
+/** Ends the rollback window on request. No public method blocks. */
 public record UpgradeFinalizer(
     MemberContext context,
+    Procedures procedures,
     Prober prober,
     MemberChangeDriver.TermProposer proposer,
-    ReadBarrier barrier,
     Supplier<@Nullable StoreException> rejection) {
-  /** Asks the leader, and then waits until the deadline for this member to switch too. */
-  public CompletableFuture<Void> request(Deadline deadline) {
-    if (isFinalized() && rejection.get() == null) {
-      return CompletableFuture.completedFuture(null);
-    }
+  /** False if the upgrade is finalized, unless this member has stopped and must report that. */
+  public boolean needsRequest() {
+    return !isFinalized() || rejection.get() != null;
+  }
+
+  /** Asks the leader. This member may apply the switch after the response. */
+  public CompletableFuture<?> request(Deadline deadline) {
     context.leadership().needLeaderWithin(deadline.left());
     Attempts attempts = new Attempts(deadline);
     Ticker.Timer timer = context.ticker().schedule(deadline.left(), attempts::expire);
-    return attempts
-        .begin()
-        .whenComplete((done, failure) -> timer.cancel())
-        // It is committed, even if this member is slow to apply it.
-        .thenCompose(done -> barrier.await(deadline.left()).exceptionally(failure -> null));
+    return attempts.begin().whenComplete((_, _) -> timer.cancel());
   }
 
-  /** Handles a request as the leader. Earlier polls do not count: a rollback may have begun. */
+  /** Handles a request as the leader. */
   public CompletableFuture<PeerCall.Empty> finalizeHere(Duration timeout) {
-    if (isFinalized()) {
-      return CompletableFuture.completedFuture(PeerCall.Empty.VALUE);
-    }
-    return prober
-        .pollAll(context.members().others(), timeout.dividedBy(2))
-        .thenCompose(polled -> propose(timeout.dividedBy(2)))
-        .thenApply(outcome -> {
+    return procedures.serve(
+        timeout,
+        deadline -> {
           if (!isFinalized()) {
-            throw new IndeterminateException("the new format was not applied: " + outcome);
+            raiseVersion(deadline);
           }
           return PeerCall.Empty.VALUE;
         });
   }
 
-  private CompletableFuture<Outcome> propose(Duration timeout) {
+  private void raiseVersion(Deadline deadline) throws NotLeaderSignal {
+    // Earlier polls do not count: a rollback may have begun.
+    procedures.await(prober.pollAll(context.members().others(), deadline.left().dividedBy(2)));
     LeaderTracker.View view = context.leadership().view();
     MemberTable table = context.members().table();
     List<MemberId> awaited = prober.known().notUpgraded();
     if (view.isLeading() && !awaited.isEmpty()) {
-      return CompletableFuture.failedFuture(
-          rejected("the members " + awaited + " are down or run an older release"));
+      throw rejected("the members " + awaited + " are down or run an older release");
     }
     if (!view.isLeading() || table.clusterId() == 0) {
-      return CompletableFuture.failedFuture(new NotLeaderSignal());
+      throw new NotLeaderSignal();
     }
     MemberChange raise =
         new MemberChange.Bootstrap(table.members(), table.clusterId(), ClusterVersion.CURRENT);
-    return proposer.propose(
-        new Command.BeginMemberChange(ChangeNumbers.ofLeader(), raise), view.term(), timeout);
+    Command begin = new Command.BeginMemberChange(ChangeNumbers.ofLeader(), raise);
+    Outcome outcome = procedures.await(proposer.propose(begin, view.term(), deadline.left()));
+    if (!isFinalized()) {
+      throw new IndeterminateException("the new format was not applied: " + outcome);
+    }
   }
 
   private boolean isFinalized() {
