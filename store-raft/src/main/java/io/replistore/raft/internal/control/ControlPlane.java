@@ -358,6 +358,5 @@ public final class ControlPlane implements ControlLoop.Round {
     membership.rejectChanges(new StoreClosedException());
     loop.close();
     corruptionCheck.close();
-    membership.close();
   }
 }

@@ -7,7 +7,6 @@ import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.core.internal.common.duty.DutyKind;
 import io.replistore.core.internal.engine.state.LocalState;
-import io.replistore.core.internal.store.members.ClusterVersion;
 import io.replistore.core.internal.store.members.MemberTable;
 import io.replistore.raft.internal.common.context.LeaderTracker;
 import io.replistore.raft.internal.common.context.MemberContext;
@@ -96,6 +95,7 @@ final class MembershipService {
     driver =
         new MemberChangeDriver(
             context,
+            base.threads().memberChanges(),
             new JRaftConfiguration(node, context.ticker(), proposeNoOp),
             proposer::proposeInTerm,
             replication::transfer,
@@ -126,8 +126,9 @@ final class MembershipService {
     reporter.check();
     controller.onRound();
     upgrade.onRound();
-    if (context.members().table().version().isBefore(ClusterVersion.CURRENT)) {
-      driver.wake(); // The last member may have been upgraded, or the rollback window has ended.
+    // Only then, or the driver would keep its thread for the whole rollback window.
+    if (driver.mayRaiseVersion(context.members().table())) {
+      driver.wake(); // The last member has been upgraded, or the rollback window has ended.
     }
   }
 
@@ -252,10 +253,5 @@ final class MembershipService {
   /** Fails the application's pending and future membership changes with {@code cause}. */
   void rejectChanges(StoreException cause) {
     changes.close(cause);
-  }
-
-  /** Stops executing changes, after {@link #rejectChanges}. */
-  void close() {
-    driver.close();
   }
 }

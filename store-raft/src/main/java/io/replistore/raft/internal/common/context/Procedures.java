@@ -32,9 +32,19 @@ public final class Procedures {
     this.gate = gate;
   }
 
-  /** Runs {@code procedure} as soon as a thread is available. */
+  /** Runs {@code procedure} as soon as a thread is available; never after {@link #close}. */
   public void start(Runnable procedure) {
-    Tasks.executeOrRetry(threads, ticker, procedure, () -> {});
+    Tasks.executeOrRetry(threads, ticker, () -> runUntilClosed(procedure), () -> {});
+  }
+
+  private void runUntilClosed(Runnable procedure) {
+    try {
+      if (!closed.isDone()) {
+        procedure.run();
+      }
+    } catch (StoreClosedException _) {
+      // The regular end of a procedure that was waiting.
+    }
   }
 
   /**

@@ -37,6 +37,7 @@ public final class RaftThreads implements AutoCloseable {
   private final Executor control;
   private final Executor space;
   private final Procedures admin;
+  private final Procedures memberChanges;
 
   /** Creates the pools, whose threads pass {@code gate} before each task. Owns {@code ticker}. */
   public RaftThreads(String prefix, ScopedTicker ticker, PauseGate gate) {
@@ -50,6 +51,7 @@ public final class RaftThreads implements AutoCloseable {
     control = pool(prefix + "control", 1, gate);
     space = pool(prefix + "space", 2, gate);
     admin = procedures(rejecting(pool(prefix + "admin", 8, gate)), gate);
+    memberChanges = procedures(pool(prefix + "member-change", 1, gate), gate);
   }
 
   private Procedures procedures(Executor threads, PauseGate gate) {
@@ -134,6 +136,11 @@ public final class RaftThreads implements AutoCloseable {
   /** Handles requests to change the members or to finalize an upgrade. */
   public Procedures admin() {
     return admin;
+  }
+
+  /** Completes membership changes. A thread of its own, because {@link #admin} waits for it. */
+  public Procedures memberChanges() {
+    return memberChanges;
   }
 
   /** Ends the waits of all procedures, before the components that they use are closed. */

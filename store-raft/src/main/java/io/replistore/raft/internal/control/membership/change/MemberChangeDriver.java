@@ -1,6 +1,7 @@
 package io.replistore.raft.internal.control.membership.change;
 
 import io.replistore.api.cluster.MemberId;
+import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.internal.Log;
 import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.time.Backoff;
@@ -26,20 +27,18 @@ import io.replistore.raft.internal.common.context.LeaderTracker;
 import io.replistore.raft.internal.common.context.LogConfiguration;
 import io.replistore.raft.internal.common.context.LogConfiguration.Content;
 import io.replistore.raft.internal.common.context.LogConfiguration.Result;
+import io.replistore.raft.internal.common.context.MemberClock;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.Members;
+import io.replistore.raft.internal.common.context.Procedures;
 import io.replistore.raft.internal.common.context.Retries;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Completes the pending membership change while this member is the leader. It compares the member
@@ -71,11 +70,11 @@ public final class MemberChangeDriver {
   private final BooleanSupplier transfer;
   private final Function<MemberTable, OptionalLong> clusterId;
   private final Function<MemberTable, ClusterVersion> allowedVersion;
-  private final Retries retries;
-  private final AtomicBoolean isRunning = new AtomicBoolean();
-  private final AtomicLong wakes = new AtomicLong();
-  private volatile boolean closed;
-  private final Backoff backoff = Retries.backoff();
+  private final Procedures thread;
+  private final MemberClock clock;
+
+  /** Complete while a run is queued that has not yet read the table. */
+  private volatile CompletableFuture<Void> woken = new CompletableFuture<>();
 
   /** The number of failed leadership transfers for the current change. Only used during a run. */
   private int transfers;
@@ -86,16 +85,15 @@ public final class MemberChangeDriver {
     CompletableFuture<Outcome> propose(Command command, long term, Duration timeout);
   }
 
-  private enum Next {
-    /** There is nothing to do until the table or the leader changes. */
-    REST,
-    /** The step has failed; try again later. */
-    RETRY
+  /** A step has failed or must wait, so the driver compares again later. */
+  private static final class Retry extends Exception {
+    private static final long serialVersionUID = 1L;
   }
 
   /**
    * A driver that does nothing until it is woken.
    *
+   * @param thread must run one procedure at a time
    * @param proposer commits changes to the member table
    * @param transfer starts a leadership transfer to another voter; returns whether it started
    * @param clusterId the cluster ID to assign for this table; empty while that must wait
@@ -103,6 +101,7 @@ public final class MemberChangeDriver {
    */
   public MemberChangeDriver(
       MemberContext context,
+      Procedures thread,
       LogConfiguration configuration,
       TermProposer proposer,
       BooleanSupplier transfer,
@@ -110,7 +109,8 @@ public final class MemberChangeDriver {
       Function<MemberTable, ClusterVersion> allowedVersion) {
     this.members = context.members();
     this.leadership = context.leadership();
-    this.retries = context.timing().retries();
+    this.clock = context.timing();
+    this.thread = thread;
     this.configuration = configuration;
     this.proposer = proposer;
     this.transfer = transfer;
@@ -118,189 +118,172 @@ public final class MemberChangeDriver {
     this.allowedVersion = allowedVersion;
   }
 
-  /** The table or the leader has changed. Starts a run on another thread. */
+  /** The table or the leader has changed. On the leader, starts a run on another thread. */
   public void wake() {
-    wakes.incrementAndGet();
-    if (!closed) {
-      retries.soon(this::run);
+    if (leadership.view().isLeading() && woken.complete(null)) {
+      thread.start(this::run);
     }
   }
 
-  public void close() {
-    closed = true;
+  /** Whether all members support a newer version than {@code table} has, and may switch to it. */
+  public boolean mayRaiseVersion(MemberTable table) {
+    return table.version().isBefore(allowedVersion.apply(table));
   }
 
+  /** Retries until there is nothing to do, or the next run is queued. */
   private void run() {
-    if (closed || !isRunning.compareAndSet(false, true)) {
-      // The current run compares once more at its end.
-      return;
-    }
-    long seen = wakes.get();
-    Retries.begin(this::step, (next, error) -> end(next, error, seen));
-  }
-
-  private void end(@Nullable Next next, @Nullable Throwable error, long seen) {
-    isRunning.set(false);
-    if (wakes.get() != seen) {
-      backoff.reset();
-      retries.soon(this::run);
-    } else if (next != Next.REST && !closed) {
-      retries.after(backoff.next(), leadership.changeFrom(leadership.view()), this::run);
-    }
-    if (error != null) {
-      log.warn("membership change failed and will be retried member={}", members.self(), error);
+    woken = new CompletableFuture<>();
+    Backoff backoff = Retries.backoff();
+    while (!tryStep()) {
+      if (thread.await(woken, clock.deadline(backoff.next()))) {
+        return;
+      }
     }
   }
 
-  private CompletableFuture<Next> step() {
+  private boolean tryStep() {
+    try {
+      step();
+      return true;
+    } catch (Retry | StoreClosedException _) {
+      return false; // After a close, the next wait ends the run.
+    } catch (RuntimeException | Error e) {
+      log.warn("membership change failed and will be retried member={}", members.self(), e);
+      return false;
+    }
+  }
+
+  private void step() throws Retry {
     LeaderTracker.View view = leadership.view();
     MemberTable table = members.table();
     if (!view.isLeading()) {
-      return CompletableFuture.completedFuture(Next.REST);
+      return;
     }
     if (table.isEmpty()) {
-      return members.founders().isEmpty()
-          ? CompletableFuture.completedFuture(Next.REST)
-          : bootstrap(table, members.founders(), view.term());
-    }
-    if (table.pending().isEmpty()) {
+      bootstrap(table, members.founders(), view.term());
+    } else if (table.pending().isPresent()) {
+      complete(table.pending().get(), view.term());
+    } else {
       transfers = 0;
-      return table.version().isBefore(allowedVersion.apply(table))
-          ? bootstrap(table, table.members(), view.term())
-          : CompletableFuture.completedFuture(Next.REST);
+      if (mayRaiseVersion(table)) {
+        bootstrap(table, table.members(), view.term());
+      }
     }
-    Optional<Content> content = configuration.content();
-    return content.isEmpty()
-        ? CompletableFuture.completedFuture(Next.RETRY)
-        : drive(table.pending().get(), content.get(), view.term());
   }
 
   /** Bootstraps the cluster, or raises the version of one whose members were all upgraded. */
-  private CompletableFuture<Next> bootstrap(
-      MemberTable table, List<MemberEntry> founders, long term) {
+  private void bootstrap(MemberTable table, List<MemberEntry> founders, long term) throws Retry {
+    if (founders.isEmpty()) {
+      return;
+    }
     OptionalLong id =
         table.clusterId() == 0 ? clusterId.apply(table) : OptionalLong.of(table.clusterId());
     if (id.isEmpty() || founders.stream().anyMatch(founder -> founder.address().isEmpty())) {
       // For an existing cluster, retrying is only useful once an older member has been upgraded.
-      return CompletableFuture.completedFuture(table.isEmpty() ? Next.RETRY : Next.REST);
+      if (table.isEmpty()) {
+        throw new Retry();
+      }
+    } else if (table.isEmpty() || id.getAsLong() != 0) {
+      MemberChange change = new Bootstrap(founders, id.getAsLong(), allowedVersion.apply(table));
+      propose(new Command.BeginMemberChange(ChangeNumbers.ofLeader(), change), term);
     }
-    if (!table.isEmpty() && id.getAsLong() == 0) {
-      return CompletableFuture.completedFuture(Next.REST);
-    }
-    MemberChange change = new Bootstrap(founders, id.getAsLong(), allowedVersion.apply(table));
-    return propose(new Command.BeginMemberChange(ChangeNumbers.ofLeader(), change), term);
   }
 
-  private CompletableFuture<Next> drive(Pending pending, Content content, long term) {
+  private void complete(Pending pending, long term) throws Retry {
+    Content content = configuration.content().orElseThrow(Retry::new);
     MemberChange change = pending.change();
     MemberId id = change.member();
-    Settler settler = done -> propose(new Command.SettleMemberChange(pending.number(), done), term);
-    return switch (change) {
-      case AddLearner add -> addLearner(new Incarnation(id, add.incarnation()), content, settler);
-      case Renew renew -> renew(new Incarnation(id, renew.incarnation()), content, settler);
-      case Promote _ -> promote(members.incarnation(id), content, settler);
-      case Demote _ -> demote(members.incarnation(id), content, settler);
-      case Remove _, Forget _ -> remove(id, content, settler);
+    boolean isDone = true;
+    switch (change) {
+      case AddLearner add -> addLearner(new Incarnation(id, add.incarnation()), content);
+      case Renew renew -> renew(new Incarnation(id, renew.incarnation()), content);
+      case Promote _ -> isDone = promote(members.incarnation(id), content);
+      case Demote _ -> demote(members.incarnation(id), content);
+      case Remove _, Forget _ -> remove(id, content);
       case Bootstrap _, Hold _, Move _, Relocate _ ->
           throw new IllegalStateException("this kind of change cannot be pending: " + change);
-    };
+    }
+    propose(new Command.SettleMemberChange(pending.number(), isDone), term);
   }
 
-  private CompletableFuture<Next> addLearner(Incarnation member, Content content, Settler settler) {
-    return content.learners().contains(member)
-        ? settler.settle(true)
-        : after(configuration.addLearner(member), () -> settler.settle(true));
-  }
-
-  /** Continues with {@code next} if {@code change} succeeds. */
-  private static CompletableFuture<Next> after(
-      CompletableFuture<Result> change, Supplier<CompletableFuture<Next>> next) {
-    return change.thenCompose(result ->
-        result == Result.DONE ? next.get() : CompletableFuture.completedFuture(Next.RETRY));
+  private void addLearner(Incarnation member, Content content) throws Retry {
+    if (!content.learners().contains(member)) {
+      commit(configuration.addLearner(member));
+    }
   }
 
   /** Removes the old incarnation first. The leader has checked that no quorum needs its vote. */
-  private CompletableFuture<Next> renew(Incarnation member, Content content, Settler settler) {
-    Supplier<CompletableFuture<Next>> add = () -> addLearner(member, content, settler);
+  private void renew(Incarnation member, Content content) throws Retry {
     Optional<Incarnation> voter = content.voter(member.id());
-    if (voter.isPresent()) {
-      return after(configuration.removeVoter(voter.get()), add);
-    }
     Optional<Incarnation> old = content.learner(member.id()).filter(one -> !one.equals(member));
-    return old.isPresent() ? after(configuration.removeLearner(old.get()), add) : add.get();
+    if (voter.isPresent()) {
+      commit(configuration.removeVoter(voter.get()));
+    } else if (old.isPresent()) {
+      commit(configuration.removeLearner(old.get()));
+    }
+    addLearner(member, content);
   }
 
-  private CompletableFuture<Next> promote(Incarnation member, Content content, Settler settler) {
+  /** Returns false if the member did not catch up, and is a learner again. */
+  private boolean promote(Incarnation member, Content content) throws Retry {
     if (content.voters().contains(member)) {
-      return settler.settle(true);
+      return true;
     }
-    return content.learners().contains(member)
-        ? after(configuration.removeLearner(member), () -> addVoter(member, settler))
-        : addVoter(member, settler);
-  }
-
-  private CompletableFuture<Next> addVoter(Incarnation member, Settler settler) {
+    if (content.learners().contains(member)) {
+      commit(configuration.removeLearner(member));
+    }
     CompletableFuture<Result> added = configuration.addVoter(member);
-    return added.thenCompose(result ->
-        result == Result.NOT_CAUGHT_UP
-            ? takeBack(member, settler)
-            : after(added, () -> settler.settle(true)));
+    if (thread.await(added) == Result.NOT_CAUGHT_UP) {
+      log.warn("learner did not catch up and was not promoted member={}", member);
+      commit(configuration.addLearner(member));
+      return false;
+    }
+    commit(added);
+    return true;
   }
 
-  private CompletableFuture<Next> takeBack(Incarnation member, Settler settler) {
-    log.warn("learner did not catch up and was not promoted member={}", member);
-    return after(configuration.addLearner(member), () -> settler.settle(false));
+  private void demote(Incarnation member, Content content) throws Retry {
+    if (content.voters().contains(member)) {
+      removeVoter(member);
+    }
+    addLearner(member, content);
   }
 
-  private CompletableFuture<Next> remove(MemberId id, Content content, Settler settler) {
+  private void remove(MemberId id, Content content) throws Retry {
     Optional<Incarnation> learner = content.learner(id);
-    if (learner.isPresent()) {
-      return after(configuration.removeLearner(learner.get()), () -> settler.settle(true));
-    }
     Optional<Incarnation> voter = content.voter(id);
-    if (voter.isEmpty()) {
-      return settler.settle(true);
+    if (learner.isPresent()) {
+      commit(configuration.removeLearner(learner.get()));
+    } else if (voter.isPresent()) {
+      removeVoter(voter.get());
     }
-    return transfers(id)
-        ? CompletableFuture.completedFuture(Next.RETRY)
-        : after(configuration.removeVoter(voter.get()), () -> settler.settle(true));
   }
 
   /**
    * Transfers leadership first if this member is to lose its vote, so that the next leader makes
    * the change. This avoids an election timeout and leaves a leader that can settle the change.
    */
-  private boolean transfers(MemberId id) {
-    if (!id.equals(members.self()) || transfers++ >= TRANSFERS_MAX) {
-      return false;
+  private void removeVoter(Incarnation voter) throws Retry {
+    if (voter.id().equals(members.self()) && transfers++ < TRANSFERS_MAX) {
+      boolean begun = transfer.getAsBoolean();
+      log.info(
+          "leader is about to lose its vote; transferring leadership member={} begun={}",
+          voter.id(),
+          begun);
+      throw new Retry();
     }
-    boolean begun = transfer.getAsBoolean();
-    log.info(
-        "leader is about to lose its vote; transferring leadership member={} begun={}", id, begun);
-    return true;
+    commit(configuration.removeVoter(voter));
   }
 
-  private CompletableFuture<Next> demote(Incarnation member, Content content, Settler settler) {
-    if (content.learners().contains(member)) {
-      return settler.settle(true);
+  private void commit(CompletableFuture<Result> change) throws Retry {
+    if (thread.await(change) != Result.DONE) {
+      throw new Retry();
     }
-    if (!content.voters().contains(member)) {
-      return after(configuration.addLearner(member), () -> settler.settle(true));
-    }
-    // Once the vote is removed, the next run adds the member back as a learner.
-    return transfers(member.id())
-        ? CompletableFuture.completedFuture(Next.RETRY)
-        : configuration.removeVoter(member).thenApply(result -> Next.RETRY);
   }
 
-  private CompletableFuture<Next> propose(Command command, long term) {
-    return proposer
-        .propose(command, term, PROPOSAL_TIMEOUT)
-        .handle((outcome, error) -> error == null ? Next.REST : Next.RETRY);
-  }
-
-  /** Records the result of a change in the member table. */
-  private interface Settler {
-    CompletableFuture<Next> settle(boolean done);
+  private void propose(Command command, long term) throws Retry {
+    if (!thread.succeeds(proposer.propose(command, term, PROPOSAL_TIMEOUT))) {
+      throw new Retry();
+    }
   }
 }

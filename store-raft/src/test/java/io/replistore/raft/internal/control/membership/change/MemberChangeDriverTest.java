@@ -17,6 +17,7 @@ import io.replistore.core.internal.store.members.MemberTableHolder;
 import io.replistore.core.time.ManualTicker;
 import io.replistore.raft.internal.common.context.FakeConfiguration;
 import io.replistore.raft.internal.common.context.FakeContext;
+import io.replistore.raft.internal.common.context.FakeProcedures;
 import io.replistore.raft.internal.common.context.LeaderTracker;
 import io.replistore.raft.internal.common.context.LogConfiguration.Result;
 import io.replistore.raft.internal.common.context.Members;
@@ -29,6 +30,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 class MemberChangeDriverTest {
   private static final MemberId A = MemberId.of("a");
@@ -38,6 +40,7 @@ class MemberChangeDriverTest {
 
   private final LeaderTracker leadership = new LeaderTracker(A);
   private final ManualTicker ticker = new ManualTicker();
+  @RegisterExtension final FakeProcedures procedures = new FakeProcedures(ticker);
   private final FakeConfiguration configuration = new FakeConfiguration();
   private final MemberTableHolder holder = new MemberTableHolder(MemberTable.EMPTY);
   private ClusterVersion commonVersion = ClusterVersion.V0_2;
@@ -49,6 +52,7 @@ class MemberChangeDriverTest {
     MemberChangeDriver driver =
         new MemberChangeDriver(
             new FakeContext(members, leadership, ticker).get(),
+            procedures.get(),
             configuration,
             this::commit,
             () -> ++transfers > 0,
@@ -100,6 +104,12 @@ class MemberChangeDriverTest {
 
   private void begin(MemberChange change) {
     holder.publish(holder.table().begin(7, change));
+    procedures.run();
+  }
+
+  private void wake(MemberChangeDriver driver) {
+    driver.wake();
+    procedures.run();
   }
 
   private void assertSettled(boolean done) {
@@ -115,7 +125,7 @@ class MemberChangeDriverTest {
   @Test
   void wake_firstLeader_bootstrapsTheCluster() {
     leadership.lead(1);
-    driver().wake();
+    wake(driver());
 
     assertThat(holder.table().members()).extracting(MemberEntry::id).containsExactly(A, B);
     assertThat(configuration.changes).isEmpty();
@@ -125,13 +135,13 @@ class MemberChangeDriverTest {
   void wake_lastMemberIsUpgraded_raisesTheVersionPermanently() {
     leadership.lead(1);
     MemberChangeDriver driver = driver();
-    driver.wake();
+    wake(driver);
     assertThat(holder.table().version()).isEqualTo(ClusterVersion.V0_2);
 
     commonVersion = ClusterVersion.V0_3;
-    driver.wake();
+    wake(driver);
     commonVersion = ClusterVersion.V0_2;
-    driver.wake();
+    wake(driver);
 
     assertThat(holder.table().version()).isEqualTo(ClusterVersion.V0_3);
     assertThat(holder.table().clusterId()).isEqualTo(7);
@@ -140,7 +150,7 @@ class MemberChangeDriverTest {
   @Test
   void wake_joiningMember_doesNotBootstrap() {
     leadership.lead(1);
-    driver(Members.joining("c", A, "h:1", Map.of(B, "h:2"))).wake();
+    wake(driver(Members.joining("c", A, "h:1", Map.of(B, "h:2"))));
 
     assertThat(holder.table().isEmpty()).isTrue();
   }
@@ -150,7 +160,7 @@ class MemberChangeDriverTest {
     bootstrap();
     begin(new MemberChange.Remove(B));
     leadership.follow(B, 1);
-    driver().wake();
+    wake(driver());
 
     assertThat(configuration.changes).isEmpty();
     assertThat(holder.table().pending()).isPresent();
@@ -165,7 +175,7 @@ class MemberChangeDriverTest {
     assertSettled(true);
     holder.publish(holder.table().begin(8, new MemberChange.AddLearner(MemberId.of("d"), "h:4")));
 
-    driver.wake();
+    wake(driver);
     assertThat(configuration.changes).containsExactly("-c?", "+d?");
     assertThat(holder.table().settled(8)).isPresent();
   }
@@ -200,7 +210,7 @@ class MemberChangeDriverTest {
     configuration.learners.remove(Incarnation.first(C));
     MemberChangeDriver driver = driver();
     leadership.lead(2);
-    driver.wake();
+    wake(driver);
 
     assertThat(configuration.changes).containsExactly("+c");
     assertSettled(true);
@@ -214,7 +224,7 @@ class MemberChangeDriverTest {
     configuration.voters.add(Incarnation.first(C));
     MemberChangeDriver driver = driver();
     leadership.lead(2);
-    driver.wake();
+    wake(driver);
 
     assertThat(configuration.changes).isEmpty();
     assertSettled(true);
@@ -238,7 +248,7 @@ class MemberChangeDriverTest {
     leadership.lead(1);
     MemberChangeDriver _ = driver();
     begin(new MemberChange.Demote(B));
-    ticker.advance(Duration.ofSeconds(1));
+    procedures.advance(Duration.ofSeconds(1));
 
     assertThat(configuration.changes).containsExactly("-b", "+b?");
     assertSettled(true);
@@ -265,7 +275,7 @@ class MemberChangeDriverTest {
     assertThat(transfers).isEqualTo(1);
     assertThat(configuration.changes).isEmpty();
 
-    ticker.advance(Duration.ofSeconds(10));
+    procedures.advance(Duration.ofSeconds(10));
     assertThat(transfers).isEqualTo(3);
     assertThat(configuration.changes).containsExactly("-a");
   }
@@ -277,7 +287,7 @@ class MemberChangeDriverTest {
     MemberChangeDriver _ = driver();
     begin(new MemberChange.Remove(A));
     leadership.follow(B, 2);
-    ticker.advance(Duration.ofSeconds(10));
+    procedures.advance(Duration.ofSeconds(10));
 
     assertThat(configuration.changes).isEmpty();
     assertThat(holder.table().pending()).isPresent();
@@ -292,7 +302,7 @@ class MemberChangeDriverTest {
     begin(new MemberChange.Remove(B));
     assertThat(holder.table().pending()).isPresent();
 
-    ticker.advance(Duration.ofSeconds(1));
+    procedures.advance(Duration.ofSeconds(1));
     assertThat(configuration.changes).containsExactly("-b", "-b", "-b");
     assertSettled(true);
   }
@@ -307,7 +317,7 @@ class MemberChangeDriverTest {
     begin(new MemberChange.Remove(B));
     assertThat(holder.table().pending()).isPresent();
 
-    ticker.advance(Duration.ofSeconds(1));
+    procedures.advance(Duration.ofSeconds(1));
     assertSettled(true);
   }
 
@@ -315,11 +325,11 @@ class MemberChangeDriverTest {
   void close_stopsRetrying() {
     bootstrap();
     leadership.lead(1);
-    MemberChangeDriver driver = driver();
+    MemberChangeDriver _ = driver();
     configuration.results.add(Result.BUSY);
     begin(new MemberChange.Remove(B));
-    driver.close();
-    ticker.advance(Duration.ofSeconds(10));
+    procedures.get().close();
+    procedures.advance(Duration.ofSeconds(10));
 
     assertThat(configuration.changes).containsExactly("-b");
   }
