@@ -132,6 +132,7 @@ public final class ControlPlane implements ControlLoop.Round {
             base.disk().restartGap(),
             mayLoadFiles,
             prober.known(),
+            base.threads().checks(),
             loop);
     context.leadership().addListener(this::onLeadership);
     context.members().addListener(this::onTable);

@@ -38,6 +38,7 @@ public final class RaftThreads implements AutoCloseable {
   private final Executor space;
   private final Procedures admin;
   private final Procedures memberChanges;
+  private final Procedures checks;
 
   /** Creates the pools, whose threads pass {@code gate} before each task. Owns {@code ticker}. */
   public RaftThreads(String prefix, ScopedTicker ticker, PauseGate gate) {
@@ -52,6 +53,7 @@ public final class RaftThreads implements AutoCloseable {
     space = pool(prefix + "space", 2, gate);
     admin = procedures(rejecting(pool(prefix + "admin", 8, gate)), gate);
     memberChanges = procedures(pool(prefix + "member-change", 1, gate), gate);
+    checks = procedures(pool(prefix + "check", 1, gate), gate);
   }
 
   private Procedures procedures(Executor threads, PauseGate gate) {
@@ -141,6 +143,11 @@ public final class RaftThreads implements AutoCloseable {
   /** Completes membership changes. A thread of its own, because {@link #admin} waits for it. */
   public Procedures memberChanges() {
     return memberChanges;
+  }
+
+  /** Coordinates the corruption check, which may take hours. */
+  public Procedures checks() {
+    return checks;
   }
 
   /** Ends the waits of all procedures, before the components that they use are closed. */

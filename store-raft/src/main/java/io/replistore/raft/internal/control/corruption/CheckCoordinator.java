@@ -1,7 +1,9 @@
 package io.replistore.raft.internal.control.corruption;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.cluster.Alarm;
 import io.replistore.api.cluster.MemberId;
+import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.internal.Log;
 import io.replistore.core.internal.common.duty.Duty;
 import io.replistore.core.internal.common.log.Slf4jLog;
@@ -11,7 +13,7 @@ import io.replistore.core.time.Ticker;
 import io.replistore.raft.internal.common.context.LeaderTracker;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.Members;
-import io.replistore.raft.internal.common.context.Retries;
+import io.replistore.raft.internal.common.context.Procedures;
 import io.replistore.raft.internal.common.peers.KnownPeers;
 import io.replistore.raft.internal.common.wire.CheckCodec;
 import io.replistore.raft.internal.common.wire.CheckCodec.Result;
@@ -20,9 +22,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
@@ -48,11 +50,15 @@ final class CheckCoordinator {
   private final Duty duty;
   private final LocalScans scans;
   private final CheckCalls calls;
-  private final Executor loop;
+  private final Procedures procedures;
 
-  // Only used by the control loop.
+  @GuardedBy("this")
   private @Nullable CompletableFuture<Void> requested;
+
+  @GuardedBy("this")
   private boolean isRunning;
+
+  @GuardedBy("this")
   private long notBeforeNanos;
 
   CheckCoordinator(
@@ -63,8 +69,8 @@ final class CheckCoordinator {
       Duty duty,
       LocalScans scans,
       CheckCalls calls,
-      Executor loop) {
-    this.loop = loop;
+      Procedures procedures) {
+    this.procedures = procedures;
     this.context = context;
     this.members = context.members();
     this.ticker = context.ticker();
@@ -77,16 +83,8 @@ final class CheckCoordinator {
     this.notBeforeNanos = ticker.nanos();
   }
 
-  /**
-   * Requests a check, unless one is running. Completes when the check is over, or will not be soon.
-   * Any thread.
-   */
-  CompletableFuture<Void> request() {
-    return CompletableFuture.completedFuture(this)
-        .thenComposeAsync(CheckCoordinator::onRequest, loop);
-  }
-
-  private CompletableFuture<Void> onRequest() {
+  /** Requests a check, unless one is running. Completes when it is over, or will not be soon. */
+  synchronized CompletableFuture<Void> request() {
     if (requested == null) {
       requested = new CompletableFuture<>();
     }
@@ -97,26 +95,57 @@ final class CheckCoordinator {
   }
 
   /** Starts a requested check once the gap after the last one is over. */
-  void startIfRequested() {
-    long now = ticker.nanos();
-    if (requested == null || isRunning || now - notBeforeNanos < 0) {
-      return;
+  synchronized void startIfRequested() {
+    CompletableFuture<Void> done = requested;
+    if (done != null && !isRunning && ticker.nanos() - notBeforeNanos >= 0) {
+      procedures.start(() -> run(done));
+      isRunning = true;
     }
-    isRunning = true;
-    LeaderTracker.View view = context.leadership().view();
-    // Not on the loop, because replacing a scan waits for the disk.
-    context
-        .timing()
-        .retries()
-        .soon(() ->
-            Retries.begin(
-                () -> run(firstRound(), view),
-                (done, failure) -> loop.execute(() -> onEnd(now, failure))));
   }
 
-  /** After a failover the members still have the scans of the previous leader's round. */
-  private Round firstRound() {
-    return scans.unfinished().orElseGet(() -> newRound(Set.of()));
+  private void run(CompletableFuture<Void> done) {
+    long startNanos = ticker.nanos();
+    try {
+      check(context.leadership().view());
+    } catch (StoreClosedException _) {
+      // The members remain due, and ask the next leader.
+    } catch (RuntimeException | Error e) {
+      log.warn("corruption check failed; will retry store={}", members.cluster(), e);
+    } finally {
+      beginGap(startNanos);
+      done.complete(null);
+    }
+  }
+
+  private synchronized void beginGap(long startNanos) {
+    long now = ticker.nanos();
+    long interval = context.config().corruptionCheckInterval().toNanos();
+    notBeforeNanos = now + Math.min((now - startNanos) * GAP_FACTOR, interval);
+    isRunning = false;
+    requested = null;
+  }
+
+  private void check(LeaderTracker.View view) {
+    // After a failover the members still have the scans of the previous leader's round.
+    Round round = scans.unfinished().orElseGet(() -> newRound(Set.of()));
+    while (isLeadingIn(view)) {
+      Result result = collect(round, view);
+      if (!isLeadingIn(view)) {
+        return;
+      }
+      Verdict verdict = Verdict.of(result);
+      logResult(result, verdict);
+      if (verdict.kind() != Verdict.Kind.UNCONFIRMED) {
+        // A member that misses the result remains due, and asks for another check.
+        for (MemberId id : everyone()) {
+          var _ = calls.send(id, result);
+        }
+        return;
+      }
+      Set<MemberId> suspects = new HashSet<>(round.suspects());
+      suspects.addAll(verdict.members());
+      round = newRound(suspects);
+    }
   }
 
   private Round newRound(Set<MemberId> suspects) {
@@ -136,20 +165,13 @@ final class CheckCoordinator {
             .anyMatch(report -> report.alarms().contains(Alarm.DATA_UNVERIFIED));
   }
 
-  private CompletableFuture<Void> run(Round round, LeaderTracker.View view) {
-    if (!isLeadingIn(view)) {
-      return CompletableFuture.completedFuture(null);
-    }
+  private Result collect(Round round, LeaderTracker.View view) {
     HashPoll poll =
         new HashPoll(
-            ticker,
-            context.timing().retries()::soon,
-            id -> calls.send(id, round).thenApply(CheckCodec::decodeProgress),
-            () -> isLeadingIn(view));
-    return poll.collect(everyone())
-        .thenApply(
-            hashes -> new Result(round, Set.copyOf(members.voters()), hashes, poll.witnesses()))
-        .thenCompose(result -> conclude(Verdict.acceptIfUnanimous(result, required()), view));
+            ticker, procedures, id -> calls.send(id, round).thenApply(CheckCodec::decodeProgress));
+    Map<MemberId, Long> hashes = poll.collect(everyone(), () -> isLeadingIn(view));
+    Result result = new Result(round, Set.copyOf(members.voters()), hashes, poll.witnesses());
+    return Verdict.acceptIfUnanimous(result, required());
   }
 
   /**
@@ -172,44 +194,13 @@ final class CheckCoordinator {
     return all;
   }
 
-  private CompletableFuture<Void> conclude(Result result, LeaderTracker.View view) {
-    if (!isLeadingIn(view)) {
-      return CompletableFuture.completedFuture(null);
-    }
-    Round round = result.round();
-    Verdict verdict = Verdict.of(result);
-    List<MemberId> everyone = everyone();
+  private void logResult(Result result, Verdict verdict) {
     log.debug(
         "corruption check finished store={} revision={} verdict={} hashes={} skipped={}",
         members.cluster(),
-        round.revision(),
+        result.round().revision(),
         verdict.kind(),
         ResultHandler.describe(result),
-        everyone.stream().filter(id -> !result.hashes().containsKey(id)).toList());
-    if (verdict.kind() == Verdict.Kind.UNCONFIRMED) {
-      Set<MemberId> suspects = new HashSet<>(round.suspects());
-      suspects.addAll(verdict.members());
-      return run(newRound(suspects), view);
-    }
-    // A member that misses the result remains due, and asks for another check.
-    everyone.forEach(id -> {
-      var _ = calls.send(id, result);
-    });
-    return CompletableFuture.completedFuture(null);
-  }
-
-  private void onEnd(long startNanos, @Nullable Throwable failure) {
-    if (failure != null) {
-      log.warn("corruption check failed; will retry store={}", members.cluster(), failure);
-    }
-    long now = ticker.nanos();
-    long interval = context.config().corruptionCheckInterval().toNanos();
-    notBeforeNanos = now + Math.min((now - startNanos) * GAP_FACTOR, interval);
-    isRunning = false;
-    CompletableFuture<Void> done = requested;
-    requested = null;
-    if (done != null) {
-      done.complete(null);
-    }
+        everyone().stream().filter(id -> !result.hashes().containsKey(id)).toList());
   }
 }

@@ -13,6 +13,7 @@ import io.replistore.core.time.Ticker;
 import io.replistore.raft.internal.common.context.LeaderTracker;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.Members;
+import io.replistore.raft.internal.common.context.Procedures;
 import io.replistore.raft.internal.common.peers.KnownPeers;
 import io.replistore.raft.internal.common.wire.CheckCodec;
 import io.replistore.raft.internal.common.wire.CheckCodec.Legacy;
@@ -64,6 +65,7 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
       DutyStorage gapStorage,
       boolean mayLoadFiles,
       KnownPeers peers,
+      Procedures procedures,
       Executor loop) {
     this.standing = standing;
     this.context = context;
@@ -79,7 +81,8 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
     this.scans = new LocalScans(context, state, schedule, () -> isHurried, this::onScanFailure);
     this.results = new ResultHandler(context, state, standing, schedule, duty, loop);
     this.calls = new CheckCalls(context, this::handle);
-    this.leader = new CheckCoordinator(context, state, standing, peers, duty, scans, calls, loop);
+    this.leader =
+        new CheckCoordinator(context, state, standing, peers, duty, scans, calls, procedures);
   }
 
   private boolean isEnabled() {

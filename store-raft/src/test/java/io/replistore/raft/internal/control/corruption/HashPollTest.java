@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.core.time.ManualTicker;
+import io.replistore.raft.internal.common.context.FakeProcedures;
 import io.replistore.raft.internal.common.wire.CheckCodec.Progress;
 import io.replistore.raft.internal.common.wire.CheckCodec.Stage;
 import java.io.IOException;
@@ -13,17 +14,44 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 class HashPollTest {
   private static final MemberId A = MemberId.of("a");
 
   private final ManualTicker clock = new ManualTicker();
+  @RegisterExtension final FakeProcedures procedures = new FakeProcedures(clock);
   private CompletableFuture<Progress> response = completedFuture(new Progress(Stage.RUNNING, 0));
   private boolean isLeading = true;
 
   private CompletableFuture<Map<MemberId, Long>> collect() {
-    return new HashPoll(clock, Runnable::run, id -> response, () -> isLeading).collect(List.of(A));
+    return collect(List.of(A), _ -> response);
+  }
+
+  private CompletableFuture<Map<MemberId, Long>> collect(
+      List<MemberId> members, Function<MemberId, CompletableFuture<Progress>> query) {
+    HashPoll poll = new HashPoll(clock, procedures.get(), query);
+    CompletableFuture<Map<MemberId, Long>> hashes =
+        procedures.get().serve(Duration.ofDays(1), _ -> poll.collect(members, () -> isLeading));
+    procedures.run();
+    return hashes;
+  }
+
+  @Test
+  void collect_anotherMemberIsSilent_isNotLeftOutWithIt() {
+    MemberId silent = MemberId.of("b");
+    CompletableFuture<Progress> call = new CompletableFuture<>();
+    CompletableFuture<Map<MemberId, Long>> hashes =
+        collect(List.of(silent, A), id -> id.equals(silent) ? call : response);
+    response = completedFuture(new Progress(Stage.DONE, 42));
+
+    procedures.advance(HashScan.STALL_TIMEOUT);
+    call.completeExceptionally(new IOException());
+    procedures.advance(Duration.ofSeconds(1));
+
+    assertThat(hashes).isCompletedWithValue(Map.of(A, 42L));
   }
 
   @Test
@@ -34,19 +62,19 @@ class HashPollTest {
           i % 2 == 0
               ? failedFuture(new IOException())
               : completedFuture(new Progress(Stage.RUNNING, i));
-      clock.advance(Duration.ofSeconds(3));
+      procedures.advance(Duration.ofSeconds(3));
     }
     response = completedFuture(new Progress(Stage.DONE, 42));
-    clock.advance(Duration.ofSeconds(1));
+    procedures.advance(Duration.ofSeconds(1));
     assertThat(hashes).isCompletedWithValue(Map.of(A, 42L));
   }
 
   @Test
   void collect_memberStalls_isLeftOut() {
     CompletableFuture<Map<MemberId, Long>> hashes = collect();
-    clock.advance(HashScan.STALL_TIMEOUT.minusSeconds(1));
+    procedures.advance(HashScan.STALL_TIMEOUT.minusSeconds(1));
     assertThat(hashes).isNotDone();
-    clock.advance(Duration.ofSeconds(2));
+    procedures.advance(Duration.ofSeconds(2));
     assertThat(hashes).isCompletedWithValue(Map.of());
   }
 
@@ -62,7 +90,7 @@ class HashPollTest {
   void collect_leadershipLost_ends() {
     CompletableFuture<Map<MemberId, Long>> hashes = collect();
     isLeading = false;
-    clock.advance(Duration.ofSeconds(1));
+    procedures.advance(Duration.ofSeconds(1));
     assertThat(hashes).isDone();
   }
 }

@@ -16,6 +16,7 @@ import io.replistore.core.internal.store.members.MemberTable;
 import io.replistore.core.internal.store.members.MemberTableHolder;
 import io.replistore.core.internal.store.storage.memory.InMemoryStorage;
 import io.replistore.raft.internal.common.context.FakeContext;
+import io.replistore.raft.internal.common.context.FakeProcedures;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.wire.CheckCodec;
 import io.replistore.raft.internal.common.wire.CheckCodec.Legacy;
@@ -70,6 +71,7 @@ class OverdueCheckTest {
             DutyStorage.NONE,
             /* mayLoadFiles= */ true,
             FakeHealth.prober(context.get(), () -> 0).known(),
+            new FakeProcedures(context.ticker).get(),
             Runnable::run);
   }
 
