@@ -80,6 +80,18 @@ class RollbackWindowTest {
   }
 
   @Test
+  void window_idleCluster_keepsNoThreadForProcedures() {
+    try (TcpCluster _ = upgraded(3, WINDOW)) {
+      pass(40);
+
+      assertThat(Thread.getAllStackTraces().keySet())
+          .extracting(Thread::getName)
+          .anyMatch(name -> name.contains("-control-"))
+          .noneMatch(name -> name.matches(".*-(admin|member-change|check)-\\d+"));
+    }
+  }
+
+  @Test
   void window_soleMemberWasRolledBack_startsAgain() {
     try (TcpCluster cluster = upgraded(1, WINDOW)) {
       pass(90);
