@@ -9,6 +9,7 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.RollbackWindow;
 import io.replistore.api.error.NoLeaderException;
 import io.replistore.api.error.NotPermittedException;
+import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.core.NeedsProcesses;
 import io.replistore.core.PreviousRelease;
@@ -161,6 +162,25 @@ class RollbackWindowTest {
       assertThatThrownBy(cluster.any().cluster()::finalizeUpgrade)
           .isInstanceOf(NoLeaderException.class);
       assertThat(cluster.any().cluster().rollbackWindow()).isPresent();
+    }
+  }
+
+  @Test
+  void finalizeUpgrade_storeClosesWithoutALeader_failsAtOnce() {
+    try (TcpCluster cluster = upgraded(3, WINDOW)) {
+      List.of("b", "c").forEach(cluster::stop);
+      pass(10);
+      CompletableFuture<Void> finalized =
+          CompletableFuture.runAsync(
+              cluster.get("a").cluster()::finalizeUpgrade, task -> new Thread(task).start());
+      pass(1);
+
+      cluster.stop("a");
+
+      assertThat(finalized)
+          .failsWithin(Duration.ofMillis(100))
+          .withThrowableThat()
+          .withCauseInstanceOf(StoreClosedException.class);
     }
   }
 

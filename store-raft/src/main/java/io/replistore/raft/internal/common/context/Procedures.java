@@ -39,7 +39,7 @@ public final class Procedures {
 
   private void runUntilClosed(Runnable procedure) {
     try {
-      if (!closed.isDone()) {
+      if (!isClosed()) {
         procedure.run();
       }
     } catch (StoreClosedException _) {
@@ -65,7 +65,7 @@ public final class Procedures {
 
   private <T> void respond(Handler<T> handler, Deadline deadline, CompletableFuture<T> response) {
     try {
-      if (closed.isDone() || deadline.isOver()) {
+      if (isClosed() || deadline.isOver()) {
         throw new NotLeaderSignal();
       }
       response.complete(handler.handle(deadline));
@@ -108,9 +108,13 @@ public final class Procedures {
   private void block(CompletableFuture<?> end) {
     end.exceptionally(_ -> null).join();
     gate.pass();
-    if (closed.isDone()) {
+    if (isClosed()) {
       throw new StoreClosedException();
     }
+  }
+
+  public boolean isClosed() {
+    return closed.isDone();
   }
 
   public void close() {

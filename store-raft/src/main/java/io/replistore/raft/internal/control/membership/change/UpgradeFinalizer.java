@@ -3,6 +3,7 @@ package io.replistore.raft.internal.control.membership.change;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.NoLeaderException;
+import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.core.internal.common.time.Deadline;
@@ -11,7 +12,6 @@ import io.replistore.core.internal.store.command.Command;
 import io.replistore.core.internal.store.members.ClusterVersion;
 import io.replistore.core.internal.store.members.MemberChange;
 import io.replistore.core.internal.store.members.MemberTable;
-import io.replistore.core.time.Ticker;
 import io.replistore.raft.internal.common.context.LeaderRequest;
 import io.replistore.raft.internal.common.context.LeaderTracker;
 import io.replistore.raft.internal.common.context.MemberContext;
@@ -43,8 +43,9 @@ public record UpgradeFinalizer(
   public CompletableFuture<?> request(Deadline deadline) {
     context.leadership().needLeaderWithin(deadline.left());
     Attempts attempts = new Attempts(deadline);
-    Ticker.Timer timer = context.ticker().schedule(deadline.left(), attempts::expire);
-    return attempts.begin().whenComplete((_, _) -> timer.cancel());
+    CompletableFuture<?> response = attempts.begin();
+    var _ = procedures.firstOf(response, deadline).thenRun(attempts::expire);
+    return response;
   }
 
   /** Handles a request as the leader. */
@@ -140,7 +141,11 @@ public record UpgradeFinalizer(
 
     @Override
     protected StoreException timeoutError() {
-      return unlessUndecided(new NoLeaderException());
+      StoreException cause = rejection.get();
+      if (cause == null) {
+        cause = procedures.isClosed() ? new StoreClosedException() : new NoLeaderException();
+      }
+      return unlessUndecided(cause);
     }
 
     private StoreException unlessUndecided(StoreException failure) {
