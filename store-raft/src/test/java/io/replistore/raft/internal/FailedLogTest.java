@@ -99,7 +99,7 @@ class FailedLogTest {
     return member
         .node()
         .get()
-        .service()
+        .node()
         .handleRequestVoteRequest(
             RequestVoteRequest.newBuilder()
                 .setGroupId("failed-log")
@@ -187,7 +187,7 @@ class FailedLogTest {
         member
             .node()
             .get()
-            .service()
+            .node()
             .handleAppendEntriesRequest(request, new RpcRequestClosure(new Requester()));
     assertThat(response).as("a response before anything is written").isNull();
   }

@@ -94,7 +94,7 @@ public final class MemberConnections implements AutoCloseable {
   public void connect(JRaftNode node) {
     Optional<Executor> network = peers.ownThread();
     if (network.isPresent()) {
-      incoming.setInlineHandler(node::handleInline);
+      incoming.setInlineHandler(node.node()::handleInline);
       node.setInlineAppend(network.get());
       direct = node;
     }
@@ -108,7 +108,7 @@ public final class MemberConnections implements AutoCloseable {
             member, known.get(member).roundTrip(), absence::lasts, absence::ifRefused);
       });
     }
-    incoming.connect(node.service());
+    incoming.connect(node.node());
   }
 
   /** From now on, peers get the response that this member is closing. */

@@ -2,6 +2,7 @@ package io.replistore.raft.internal.io.jraft.election;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.raft.internal.common.context.Members;
+import io.replistore.raft.internal.common.extensions.RaftExtensions;
 import io.replistore.raft.internal.io.jraft.PeerIds;
 import io.replistore.raft.internal.io.jraft.timer.RaftTimers;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.PeerId;
@@ -62,7 +63,7 @@ public final class CrashFailover {
 
   /** Called with each append that this member receives. Never blocks. */
   public void onAppend(AppendEntriesRequest request) {
-    if (NoLeaseTag.isOn(request)) {
+    if (RaftExtensions.NO_LEASE.isOn(request)) {
       termWithoutLease = request.getTerm();
     }
   }

@@ -15,8 +15,8 @@ import java.util.function.LongSupplier;
 /**
  * What followers add to their responses to heartbeats: their {@link LeaderFitness}, and the
  * <em>stranded</em> voters, which keep asking them for pre-votes because the leader does not reach
- * those voters. Both are unknown protobuf fields, which older releases ignore. A response without
- * them means no delay and no such voter. Any thread.
+ * those voters. A response without these {@link RaftExtensions} means no delay and no such voter.
+ * Any thread.
  */
 public final class FitnessReports {
   private final AdaptiveElectionTimeout electionTimeout;

@@ -6,8 +6,7 @@ import io.replistore.raft.shaded.protobuf.Message;
 
 /**
  * A leader's statement that it holds no leader lease in its term, so that {@link CrashFailover} may
- * replace that leader at any moment. The tag is an unknown protobuf field, which older releases
- * ignore and never send.
+ * replace that leader at any moment. Older releases never send the tag.
  */
 public final class NoLeaseTag {
   private NoLeaseTag() {}
@@ -17,9 +16,5 @@ public final class NoLeaseTag {
     return request instanceof AppendEntriesRequest append && append.getEntriesCount() == 0
         ? RaftExtensions.NO_LEASE.flag(append)
         : request;
-  }
-
-  static boolean isOn(AppendEntriesRequest request) {
-    return RaftExtensions.NO_LEASE.isOn(request);
   }
 }

@@ -22,11 +22,6 @@ record FailStop(GuardedNode node) implements ExceptionHandler<Object> {
   /** How long to wait for memory. */
   static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-  /** Watches {@code node}, which has loaded its log and is not participating in Raft yet. */
-  static void watch(GuardedNode node) {
-    node.setExceptionHandler(new FailStop(node));
-  }
-
   /**
    * Returns once the node has stopped, so that this thread does no more work for it. The apply
    * thread cannot wait for that because the node needs it; {@code RaftStateMachine} handles that

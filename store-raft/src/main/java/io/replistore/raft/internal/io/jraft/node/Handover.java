@@ -103,7 +103,6 @@ public final class Handover {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException e) {
       // The others can still vote when their promises have expired.
-      return;
     }
   }
 

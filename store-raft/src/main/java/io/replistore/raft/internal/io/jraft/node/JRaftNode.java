@@ -16,7 +16,6 @@ import io.replistore.raft.internal.io.jraft.NodeProgress;
 import io.replistore.raft.internal.io.jraft.PeerIds;
 import io.replistore.raft.internal.io.jraft.commit.CommitNotices;
 import io.replistore.raft.internal.io.jraft.election.CrashFailover;
-import io.replistore.raft.internal.io.jraft.read.ReadIndex;
 import io.replistore.raft.internal.io.jraft.timer.RaftTimers;
 import io.replistore.raft.shaded.alipay.sofa.jraft.StateMachine;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.State;
@@ -24,7 +23,6 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.entity.PeerId;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.Task;
 import io.replistore.raft.shaded.alipay.sofa.jraft.error.LogEntryCorruptedException;
 import io.replistore.raft.shaded.alipay.sofa.jraft.option.NodeOptions;
-import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RaftServerService;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcClient;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
@@ -161,7 +159,7 @@ public final class JRaftNode implements AutoCloseable {
    * while its resume position can still be set.
    */
   private static RpcClient clientFor(GuardedNode loaded, Environment around) {
-    FailStop.watch(loaded);
+    loaded.setExceptionHandler(new FailStop(loaded));
     AppendTracker.install(loaded);
     around.onLoaded.accept(NodeProgress.of(loaded));
     return around.client;
@@ -173,11 +171,6 @@ public final class JRaftNode implements AutoCloseable {
 
   public CrashFailover crashFailover() {
     return crashFailover;
-  }
-
-  /** Handles messages from other members. */
-  public RaftServerService service() {
-    return node;
   }
 
   /**
@@ -220,11 +213,6 @@ public final class JRaftNode implements AutoCloseable {
     inbox.add(task);
   }
 
-  /** See {@link GuardedNode#handleInline}. */
-  public boolean handleInline(long term, Runnable handling) {
-    return node.handleInline(term, handling);
-  }
-
   /**
    * Whether {@code response} to this node's {@code request} can be handled without blocking:
    * neither on the disk, to persist a new term or read old entries, nor on another thread that is
@@ -240,11 +228,6 @@ public final class JRaftNode implements AutoCloseable {
 
   PeerId peerId(MemberId id) {
     return PeerIds.of(members, id);
-  }
-
-  /** Creates this member's read index service; see {@link ReadIndex} for the executors. */
-  ReadIndex readIndex(Executor completer, Executor blocking) {
-    return new ReadIndex(node, progress(), completer, blocking);
   }
 
   /** The node's components; only available once the node has started. */

@@ -42,7 +42,7 @@ public final class JRaftPort implements RaftPort {
   /** Sets the node. Without a node, proposals and reads fail. */
   public void connect(@Nullable JRaftNode to) {
     node = to;
-    reads = to == null ? null : to.readIndex(completer, blocking);
+    reads = to == null ? null : new ReadIndex(to.node(), to.progress(), completer, blocking);
   }
 
   @Override

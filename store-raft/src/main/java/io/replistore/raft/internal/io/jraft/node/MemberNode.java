@@ -143,7 +143,7 @@ public final class MemberNode implements Supplier<@Nullable JRaftNode>, Prober.S
   public void campaign() {
     JRaftNode running = started;
     if (running != null) {
-      TimeoutNow.send(running.service(), context.members());
+      TimeoutNow.send(running.node(), context.members());
     }
   }
 
