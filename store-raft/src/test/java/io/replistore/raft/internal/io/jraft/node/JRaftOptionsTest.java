@@ -2,12 +2,48 @@ package io.replistore.raft.internal.io.jraft.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.replistore.raft.RaftStoreConfig;
+import io.replistore.raft.internal.common.context.Members;
+import io.replistore.raft.internal.io.jraft.MemberDisk;
+import io.replistore.raft.shaded.alipay.sofa.jraft.Iterator;
+import io.replistore.raft.shaded.alipay.sofa.jraft.core.StateMachineAdapter;
+import io.replistore.raft.shaded.alipay.sofa.jraft.option.NodeOptions;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.ForkJoinPool;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The memory that a leader uses for lagging followers. */
+/** The options that differ from jraft's defaults. */
 class JRaftOptionsTest {
   private static final int LARGEST_REQUEST = 8 << 20;
+
+  /** jraft deposes a leader when no majority has responded within its leader lease timeout. */
+  @Test
+  void leaderLeaseTimeout_electionTimeoutHasGrown_isTwoOfThem() {
+    RaftStoreConfig config =
+        RaftStoreConfig.builder()
+            .clusterName("orders")
+            .self("a", "127.0.0.1:7400")
+            .peers("a=127.0.0.1:7400")
+            .dataDirectory(Path.of("unused"))
+            .build();
+    NodeOptions options =
+        JRaftOptions.of(
+            config,
+            Members.of(config),
+            new MemberDisk.RaftPaths("log", "meta", "snapshots"),
+            new StateMachineAdapter() {
+              @Override
+              public void onApply(Iterator entries) {}
+            },
+            List.of(ForkJoinPool.commonPool()));
+
+    options.setElectionTimeoutMs(1_600);
+
+    assertThat(options.getLeaderLeaseTimeoutMs()).isEqualTo(3_200);
+  }
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3})
