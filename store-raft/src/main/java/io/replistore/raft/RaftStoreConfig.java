@@ -988,7 +988,7 @@ public final class RaftStoreConfig {
      * <p>The member deletes {@code damaged} at once if the volume has less than twice its size
      * free. One of fewer than three voters stops instead of repairing itself. One of two voters
      * first asks the other whether the cluster has grown: for one {@link #requestTimeout} while it
-     * opens, and otherwise for a minute.
+     * opens, and otherwise for a minute. With {@link #voters} of 3 or more, it keeps asking.
      */
     public Builder selfRepair(boolean enabled) {
       selfRepair = enabled;

@@ -174,6 +174,34 @@ class OperationsRegressionTest {
   }
 
   @Test
+  void reopen_damagedWhileTheAutopilotsThirdVoterIsDown_repairsWithoutARestart(
+      Simulation simulation) {
+    SimulatedCluster cluster = simulation.cluster(o -> o.size(2).config(c -> c.voters(3)));
+    cluster.awaitHealthy();
+    ReplicatedStore store = cluster.member("a").store();
+    store.cluster().transferLeadership(MemberId.of("a"));
+    simulation.sleep(TABLE_FLUSH);
+    SimulatedMember d = cluster.join("d", config -> config);
+    while (store.cluster().members().stream().filter(Member::voter).count() < 3) {
+      simulation.sleep(Duration.ofMillis(10));
+    }
+    store.kv().put("k", "newest");
+    SimulatedMember b = cluster.member("b");
+    Internals.crash(b, /* losesPower= */ false);
+    d.stop();
+    simulation.sleep(Duration.ofSeconds(5)); // until a has stepped down
+    new DataFiles(simulation, b).delete("log/CURRENT");
+    b.restart();
+    simulation.sleep(Duration.ofSeconds(70));
+
+    d.restart();
+    simulation.sleep(TIMEOUT);
+
+    assertThat(b.store().monitoring().repairs()).isOne();
+    assertThat(b.store().kv().get("k").utf8()).isEqualTo("newest");
+  }
+
+  @Test
   void reopen_damagedAmongTwoPeersAndALearner_stops(Simulation simulation) {
     SimulatedCluster cluster = twoVoters(simulation, 2);
     String address = cluster.join("d", config -> config).address();

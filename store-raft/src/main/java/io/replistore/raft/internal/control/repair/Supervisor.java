@@ -261,10 +261,14 @@ public final class Supervisor implements AutoCloseable {
     return isEnabled && !history.isAtLimit() && !member.voters().equals(List.of(config.self()));
   }
 
-  /** Whether waiting is useful. A member that joins by discovery may know no voter. */
+  /**
+   * Whether waiting is useful. A member that joins by discovery may know no voter. No leader can
+   * report a third voter while that voter is down, so the configured number counts too.
+   */
   private boolean mayHaveHealthyMajority() {
     List<MemberId> voters = member.voters();
     return voters.isEmpty()
+        || config.voters().orElse(0) >= 3
         || RepairPolicy.isPossible(config.self(), voters)
         || RepairPolicy.isPossible(config.self(), reportedVoters);
   }
