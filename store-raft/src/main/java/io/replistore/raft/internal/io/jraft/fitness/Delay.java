@@ -23,8 +23,25 @@ final class Delay {
   /** For how long all samples have been late. */
   private long lateNanos;
 
+  /** The latest wait that was longer than any debt; 0 if there is none. */
+  private long peakNanos;
+
+  private long peakAgeNanos;
+
   /** Takes a sample {@code elapsedNanos} after the last one, and returns the delay. */
   long with(long waitNanos, long elapsedNanos) {
+    long nanos = debtOrWait(waitNanos, elapsedNanos);
+    // A long wait counts in full for a while. Otherwise the first member to finish a long entry
+    // would look twice as fast as a leader that finishes a moment later.
+    peakAgeNanos += elapsedNanos;
+    if (nanos >= peakNanos || peakAgeNanos > DEBT_NANOS_MAX) {
+      peakNanos = nanos > DEBT_NANOS_MAX ? nanos : 0;
+      peakAgeNanos = 0;
+    }
+    return Math.max(nanos, peakNanos);
+  }
+
+  private long debtOrWait(long waitNanos, long elapsedNanos) {
     if (waitNanos < LATE_NANOS) {
       lateNanos = 0;
       debtNanos = Math.max(0, debtNanos - elapsedNanos / 4);

@@ -105,6 +105,18 @@ class LeaderFitnessTest {
   }
 
   @Test
+  void successor_hasFinishedTheSameLongEntry_isFitterOnlyIfTheLeaderTakesSecondsLonger() {
+    written = ++last;
+    long leader = delayAfter(8, () -> steps += 100);
+
+    Successor soon = new Successor(MemberId.of("a"), delayAfter(2, this::keepUp), 0);
+    Successor later = new Successor(soon.id(), delayAfter(2, this::keepUp), 0);
+
+    assertThat(soon.isFitterThan(leader + Duration.ofSeconds(2).toNanos())).isFalse();
+    assertThat(later.isFitterThan(leader + Duration.ofSeconds(4).toNanos())).isTrue();
+  }
+
+  @Test
   void applyWaitsForEachBatch_isSickHoweverLargeTheBatchesAre() {
     for (int i = 0; i < 8; i++) {
       delayAfter(1, () -> written = last += 1_000);
