@@ -2,7 +2,6 @@ package io.replistore.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.StoreLimits;
@@ -66,6 +65,15 @@ class EarlyCommitClusterTest {
     assertPutAndLockTake(1);
   }
 
+  @Test
+  void put_syncsAreSlowButShorterThanARoundTrip_takesOneRoundTrip() {
+    start(3);
+    cluster.members().forEach(member -> Internals.delaySyncs(member, () -> Duration.ofMillis(22)));
+    simulation.sleep(Duration.ofSeconds(15)); // The followers measure the new round trip.
+
+    assertRoundTrips(1, median(() -> timeOf(this::put)));
+  }
+
   /** The first puts are sent alone, and the others wait for those and then share a message. */
   @Test
   void puts_inOneMessage_getTheirOwnResultsBeforeTheLeaderCommits() {
@@ -84,10 +92,10 @@ class EarlyCommitClusterTest {
     }
   }
 
-  /** A large write fills a batch, which the leader appends without waiting for its apply. */
+  /** 128 writes fill a batch, which the leader appends without waiting for its apply. */
   @Test
   void puts_leaderAppliesSlowly_areSlowedDownInsteadOfRejected() {
-    start(3, config -> config.limits(StoreLimits.builder().pendingRequestsMax(4).build()));
+    start(3, config -> config.limits(StoreLimits.builder().pendingRequestsMax(400).build()));
     var _ =
         leader
             .store()
@@ -101,13 +109,17 @@ class EarlyCommitClusterTest {
                     }
                   }
                 });
-    Bytes value = Bytes.of(new byte[128 << 10]);
 
-    for (int i = 0; i < 20; i++) {
-      writer.store().kv().put("k", value);
+    List<CompletableFuture<PutResult>> puts = new ArrayList<>();
+    for (int i = 0; i < 1_500; i++) {
+      if (i >= 300) {
+        puts.get(i - 300).join();
+      }
+      puts.add(writer.store().async().kv().put("k", "v"));
     }
+    puts.forEach(CompletableFuture::join);
 
-    assertThat(writer.store().kv().get("k").find().orElseThrow().version()).isEqualTo(20);
+    assertThat(writer.store().kv().get("k").find().orElseThrow().version()).isEqualTo(1_500);
   }
 
   @Test

@@ -18,6 +18,7 @@ import io.replistore.raft.internal.io.transport.Network;
 import io.replistore.raft.internal.io.transport.RemoteMember;
 import io.replistore.raft.internal.io.transport.call.AddressBook;
 import io.replistore.raft.internal.io.transport.call.Peers;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -108,7 +109,13 @@ public final class MemberConnections implements AutoCloseable {
             member, known.get(member).roundTrip(), absence::lasts, absence::ifRefused);
       });
     }
+    node.node().heldPromise().setRoundTrip(this::roundTripToLeader);
     incoming.connect(node.node());
+  }
+
+  private Duration roundTripToLeader() {
+    MemberId leader = context.leadership().view().leader();
+    return leader == null ? Duration.ZERO : known.get(leader).roundTrip();
   }
 
   /** From now on, peers get the response that this member is closing. */

@@ -206,7 +206,7 @@ public abstract class CommittingNode extends VotingNode {
     return received;
   }
 
-  HeldPromise heldPromise() {
+  public HeldPromise heldPromise() {
     return heldPromise;
   }
 

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogId;
 import java.time.Duration;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * only decides when the follower does so, and no safety depends on it.
  */
 public final class HeldPromise {
-  /** How long this follower's disk may delay reads. A healthy sync is much faster. */
+  /** How long this follower's disk may always delay reads. A healthy sync is much faster. */
   static final Duration PATIENCE = Duration.ofMillis(20);
 
   /** How long a slow sync counts if no other one follows. */
@@ -43,6 +44,7 @@ public final class HeldPromise {
   private LogId used = new LogId();
 
   private volatile long slowUntilNanos;
+  private volatile Supplier<Duration> roundTrip = () -> Duration.ZERO;
 
   /**
    * This process has not used the promises of {@code term} from {@code first} to {@code last}, and
@@ -57,6 +59,11 @@ public final class HeldPromise {
   HeldPromise(LongSupplier nanos) {
     this.nanos = nanos;
     this.slowUntilNanos = now();
+  }
+
+  /** {@code toLeader} must not block. */
+  public void setRoundTrip(Supplier<Duration> toLeader) {
+    roundTrip = toLeader;
   }
 
   long now() {
@@ -81,7 +88,7 @@ public final class HeldPromise {
    */
   synchronized void onAcknowledged(LogId end, long receivedNanos) {
     long now = now();
-    slowUntilNanos = now - receivedNanos < PATIENCE.toNanos() ? now : now + MEMORY.toNanos();
+    slowUntilNanos = isTooLong(now - receivedNanos) ? now + MEMORY.toNanos() : now;
     acknowledged = end;
     if (declined != null && end.compareTo(new LogId(declined.last(), declined.term())) >= 0) {
       // The leader commits the declined entries with this acknowledgement.
@@ -114,9 +121,14 @@ public final class HeldPromise {
    * @return null unless this follower is stuck behind a promise that it has declined
    */
   synchronized @Nullable Declined declineIfStuck() {
-    if (firstUnused != 0 && now() - firstUnusedNanos >= PATIENCE.toNanos()) {
+    if (firstUnused != 0 && isTooLong(now() - firstUnusedNanos)) {
       declined = new Declined(newest.getTerm(), firstUnused, newest.getIndex());
     }
     return declined;
+  }
+
+  /** A promise saves a write one round trip, which is worth a wait of that length for reads. */
+  private boolean isTooLong(long waitNanos) {
+    return waitNanos >= PATIENCE.toNanos() && waitNanos >= roundTrip.get().toNanos();
   }
 }
