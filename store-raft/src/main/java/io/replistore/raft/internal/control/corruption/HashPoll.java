@@ -1,11 +1,14 @@
 package io.replistore.raft.internal.control.corruption;
 
 import io.replistore.api.cluster.MemberId;
+import io.replistore.core.internal.common.time.Deadline;
 import io.replistore.core.time.Ticker;
 import io.replistore.raft.internal.common.context.Procedures;
 import io.replistore.raft.internal.common.wire.CheckCodec.Progress;
 import io.replistore.raft.internal.common.wire.CheckCodec.Stage;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -46,11 +49,11 @@ final class HashPoll {
   /** Polls {@code members} while {@code isWanted}, and returns the hashes that they deliver. */
   Map<MemberId, Long> collect(List<MemberId> members, BooleanSupplier isWanted) {
     long startNanos = ticker.nanos();
-    pollAll(members);
-    while (!running.isEmpty() && isWanted.getAsBoolean()) {
-      long elapsed = ticker.nanos() - startNanos;
-      procedures.sleep(Duration.ofNanos(Math.clamp(elapsed / 4, DELAY_NANOS_MIN, DELAY_NANOS_MAX)));
-      pollAll(members.stream().filter(running::containsKey).toList());
+    Map<MemberId, CompletableFuture<?>> calls = new LinkedHashMap<>();
+    members.forEach(id -> calls.put(id, poll(id)));
+    while (!isCompleteBy(nextPoll(startNanos), calls.values()) && isWanted.getAsBoolean()) {
+      // A silent member must not delay the polls of the others, or they would seem to stall.
+      calls.replaceAll((id, call) -> call.isDone() && running.containsKey(id) ? poll(id) : call);
     }
     return Map.copyOf(hashes);
   }
@@ -60,12 +63,23 @@ final class HashPoll {
     return Set.copyOf(witnesses);
   }
 
-  /** Records each response when it arrives, so that a silent member makes no other one stall. */
-  private void pollAll(List<MemberId> members) {
-    members.stream()
-        .map(id -> query.apply(id).whenComplete((response, _) -> record(id, response)))
-        .toList()
-        .forEach(procedures::succeeds);
+  private Deadline nextPoll(long startNanos) {
+    long delay = Math.clamp((ticker.nanos() - startNanos) / 4, DELAY_NANOS_MIN, DELAY_NANOS_MAX);
+    return Deadline.after(Duration.ofNanos(delay), ticker);
+  }
+
+  /** Returns true as soon as no member is awaited, or false at the deadline. */
+  private boolean isCompleteBy(Deadline deadline, Collection<CompletableFuture<?>> calls) {
+    CompletableFuture<?> all = CompletableFuture.allOf(calls.toArray(CompletableFuture<?>[]::new));
+    if (procedures.await(all, deadline) && running.isEmpty()) {
+      return true;
+    }
+    procedures.sleep(deadline.left());
+    return false;
+  }
+
+  private CompletableFuture<?> poll(MemberId id) {
+    return query.apply(id).whenComplete((response, _) -> record(id, response));
   }
 
   private void record(MemberId id, @Nullable Progress response) {

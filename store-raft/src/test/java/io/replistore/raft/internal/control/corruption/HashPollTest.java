@@ -40,7 +40,7 @@ class HashPollTest {
   }
 
   @Test
-  void collect_anotherMemberIsSilent_isNotLeftOutWithIt() {
+  void collect_anotherMemberIsSilent_endsWithItsCall() {
     MemberId silent = MemberId.of("b");
     CompletableFuture<Progress> call = new CompletableFuture<>();
     CompletableFuture<Map<MemberId, Long>> hashes =
@@ -48,7 +48,27 @@ class HashPollTest {
     response = completedFuture(new Progress(Stage.DONE, 42));
 
     procedures.advance(HashScan.STALL_TIMEOUT);
+    assertThat(hashes).isNotDone();
     call.completeExceptionally(new IOException());
+    procedures.run();
+
+    assertThat(hashes).isCompletedWithValue(Map.of(A, 42L));
+  }
+
+  @Test
+  void collect_oneCallFailsWhileAnotherMemberIsSilent_isAwaited() {
+    MemberId silent = MemberId.of("b");
+    CompletableFuture<Progress> call = new CompletableFuture<>();
+    CompletableFuture<Map<MemberId, Long>> hashes =
+        collect(List.of(silent, A), id -> id.equals(silent) ? call : response);
+    procedures.advance(HashScan.STALL_TIMEOUT.dividedBy(2));
+    response = completedFuture(new Progress(Stage.RUNNING, 1));
+    procedures.advance(HashScan.STALL_TIMEOUT.dividedBy(2));
+
+    response = failedFuture(new IOException());
+    call.completeExceptionally(new IOException());
+    procedures.advance(Duration.ofSeconds(1));
+    response = completedFuture(new Progress(Stage.DONE, 42));
     procedures.advance(Duration.ofSeconds(1));
 
     assertThat(hashes).isCompletedWithValue(Map.of(A, 42L));
