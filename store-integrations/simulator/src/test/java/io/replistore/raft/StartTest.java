@@ -1,11 +1,14 @@
 package io.replistore.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
+import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.view.LiveView;
 import io.replistore.core.NeedsProcesses;
@@ -207,6 +210,50 @@ class StartTest {
     cluster.heal();
     cluster.awaitHealthy();
     assertThat(leader.call(() -> leader.store().kv().get("lost").exists())).isFalse();
+  }
+
+  /**
+   * The member applies the next leader's entries from memory, while its disk keeps the old tail.
+   */
+  @Test
+  void markIsNewerThanAnUntruncatedLog_theTailIsNotReplayed() {
+    Revision written = write(10);
+    simulation.sleep(Duration.ofSeconds(3)); // After the sync of the marks, only the log syncs.
+    long committed = lastIndexOf(leader);
+    simulation.network().isolate(leader);
+    appendInVain();
+    // The truncation will wait behind this sync.
+    Internals.delaySyncs(leader, () -> Duration.ofHours(1));
+    appendInVain();
+    Internals.endSyncDelays(leader);
+    simulation.sleep(Duration.ofSeconds(3));
+    Revision kept = other.call(() -> other.store().kv().put("kept", "committed").revision());
+    simulation.network().heal();
+    // The response to a read commits entries that the log has not stored yet.
+    assertThat(leader.call(() -> leader.store().kv().get("kept").revision())).isEqualTo(kept);
+    Internals.crash(leader, false);
+    simulation.network().isolate(leader);
+
+    restart(leader);
+
+    assertThat(lastIndexOf(leader)).isGreaterThan(committed);
+    assertThat(openedAt.get(leader.name())).isEqualTo(written);
+    cluster.heal();
+    cluster.awaitHealthy();
+    assertThat(leader.call(() -> leader.store().kv().get("lost").exists())).isFalse();
+  }
+
+  /** The value fills a batch, so it waits for no earlier entry. The timeout prevents a retry. */
+  private void appendInVain() {
+    Bytes value = Bytes.of(new byte[128 << 10]);
+    Duration timeout = Duration.ofMillis(100);
+    assertThatExceptionOfType(IndeterminateException.class)
+        .isThrownBy(
+            () -> leader.store().kv().put(Bytes.utf8("lost"), value, o -> o.timeout(timeout)));
+  }
+
+  private static long lastIndexOf(SimulatedMember member) {
+    return member.call(() -> member.store().metrics().log().lastIndex());
   }
 
   private Revision write(int count) {

@@ -54,7 +54,7 @@ public final class Internals {
     process.disk().slowDownReads(max);
   }
 
-  /** Adds the time that {@code delay} returns to each sync, for the rest of the simulation. */
+  /** Adds the time that {@code delay} returns to each sync. No heal ends that. */
   public static void delaySyncs(SimulatedProcess process, Supplier<Duration> delay) {
     process.disk().drive().setSyncListener(() -> Simulation.current().sleep(delay.get()));
   }
@@ -76,8 +76,8 @@ public final class Internals {
         });
   }
 
-  /** Ends {@link #hangSnapshots} for the next start of the process. */
-  public static void resumeSnapshots(SimulatedProcess process) {
+  /** Ends {@link #delaySyncs} and {@link #hangSnapshots}, except for the syncs that have begun. */
+  public static void endSyncDelays(SimulatedProcess process) {
     process.disk().drive().setSyncListener(() -> {});
   }
 

@@ -88,7 +88,7 @@ class SickMinorityTest {
 
     assertThat(full.call(() -> full.store().cluster().localHealth().healthy())).isFalse();
     full.kill();
-    Internals.resumeSnapshots(full);
+    Internals.endSyncDelays(full);
     Internals.resizeDisk(full, 100 * SpaceFault.VOLUME_BYTES, 0);
     finish();
   }
