@@ -4,6 +4,7 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.kv.Op;
+import io.replistore.api.watch.WatchListener;
 import io.replistore.api.watch.Watcher;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.Simulation;
@@ -12,9 +13,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Every member reads just before each write, and as soon as it is acknowledged. That is when a
- * stale read can occur, so it finds more than readers at any fixed rate, and costs less. Each
- * instance also watches the written key.
+ * Every instance reads just before each write, and as soon as the writer or a watcher on any
+ * instance has learned of it. That is when a stale read can occur, so it finds more than readers at
+ * any fixed rate, and costs less.
  */
 final class ReadWorkload extends RecipeWorkload {
   private static final String KEY = "/fresh";
@@ -25,8 +26,10 @@ final class ReadWorkload extends RecipeWorkload {
   private final List<Thread> early = new ArrayList<>();
   private final List<Thread> late = new ArrayList<>();
 
-  /** The newest revision of any write or linearizable read that has returned. */
+  /** The newest revision that a write, a linearizable read or a watcher has returned anywhere. */
   private long newest;
+
+  private long newestWrite;
 
   ReadWorkload(Simulation simulation) {
     super(simulation);
@@ -48,6 +51,19 @@ final class ReadWorkload extends RecipeWorkload {
     wake(early);
   }
 
+  /** Writes once, whatever the budget. Runs in the process of {@code store}. */
+  void write(ReplicatedStore store) {
+    partOf(store).ifPresent(part -> onWritten(part.kv().put(KEY, "").revision().value()));
+  }
+
+  private void onWritten(long revision) {
+    newest = Math.max(newest, revision);
+    if (revision > newestWrite) {
+      newestWrite = revision;
+      wake(late);
+    }
+  }
+
   private final class Reader {
     private final ReplicatedStore store;
 
@@ -61,8 +77,9 @@ final class ReadWorkload extends RecipeWorkload {
     void write() {
       wake(early);
       pause(oneIn(2) ? 1 : 40);
-      onResponse(store.kv().put(KEY, "").revision().value());
-      wake(late);
+      long revision = store.kv().put(KEY, "").revision().value();
+      onResponse(revision);
+      onWritten(revision);
       readLocally();
     }
 
@@ -100,8 +117,13 @@ final class ReadWorkload extends RecipeWorkload {
       }
     }
 
-    private VersionWatcher listener() {
-      return new VersionWatcher(simulation, "a watcher on " + store.cluster().self());
+    private WatchListener listener() {
+      WatchListener versions =
+          new VersionWatcher(simulation, "a watcher on " + store.cluster().self());
+      return signal -> {
+        versions.onSignal(signal);
+        signal.events().forEach(event -> onWritten(event.keyValue().modRevision().value()));
+      };
     }
 
     private void onResponse(long revision) {
