@@ -265,12 +265,18 @@ abstract class RecipeWorkload {
     });
   }
 
-  /** Starts a thread that runs {@code step} after each {@link #wake}, until {@link #stop}. */
+  /**
+   * Starts a thread that runs {@code step} after each {@link #wake}, and within the budget after a
+   * long time without one, until {@link #stop}.
+   */
   final Thread whenWoken(Runnable step) {
     return startThread(() -> {
       while (!isStopping) {
+        Duration timeout = simulation.elapsed().plus(TTL);
         LockSupport.parkNanos(TTL.toNanos());
-        attempt(step);
+        if (simulation.elapsed().compareTo(timeout) < 0 || budget.allowsStep()) {
+          attempt(step);
+        }
       }
     });
   }
