@@ -1,7 +1,6 @@
 package io.replistore.simulator.campaign;
 
 import io.replistore.api.ReplicatedStore;
-import io.replistore.api.Revision;
 import io.replistore.api.coordination.HeldLock;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.lease.LeaseId;
@@ -25,8 +24,6 @@ import java.util.function.Consumer;
  */
 final class AimedFaults {
   private static final Duration PROBE_TTL = Duration.ofSeconds(10);
-  private static final Duration LATE = Duration.ofMillis(100);
-  private static final int EARLY_COMMITS = 8;
 
   private final ClusterOperator operator;
   private final Simulation simulation;
@@ -77,40 +74,6 @@ final class AimedFaults {
         () -> requireFailure(leader, "a write", store -> store.kv().put("/minority", "")),
         () -> requireFailure(leader, "a renewal", store -> store.leases().keepAlive(lease)),
         () -> requireFailure(leader, "a TTL query", store -> store.leases().timeToLive(lease)));
-  }
-
-  /**
-   * A follower writes while its acknowledgements are late and the other followers sync slowly. The
-   * follower may then commit by itself long before the leader does, and every read must see that.
-   */
-  void atEarlyCommit() {
-    SimulatedMember leader = cluster.leader();
-    SimulatedMember writer = operator.follower();
-    if (writer == leader) {
-      return; // The leadership has just moved.
-    }
-    network.delay(writer, leader, LATE.dividedBy(4), LATE.dividedBy(2));
-    operator.othersThan(List.of(leader, writer)).forEach(other -> other.disk().slowDown(LATE));
-    for (int i = 0; i < EARLY_COMMITS; i++) {
-      operator
-          .query(writer, store -> store.kv().put("/early", "").revision())
-          .ifPresent(this::requireReadableEverywhere);
-    }
-    injector.execute(cluster::heal);
-  }
-
-  private void requireReadableEverywhere(Revision written) {
-    operator.inTime(
-        cluster.members().stream()
-            .<Runnable>map(member -> () -> requireReadable(member, written))
-            .toArray(Runnable[]::new));
-  }
-
-  private void requireReadable(SimulatedMember member, Revision written) {
-    Revision read = operator.query(member, store -> store.kv().get("?").revision()).orElse(written);
-    if (read.value() < written.value()) {
-      simulation.fail("a read on " + member + " is stale: revision " + read + " after " + written);
-    }
   }
 
   /** Leaves the leader a learner, or one of several voters, whose requests must not confirm it. */

@@ -112,6 +112,22 @@ final class MemberChanges {
     }
   }
 
+  /** Adds a voter by hand and without a crash, for {@link #removeVoter}. */
+  SimulatedMember addVoter() {
+    SimulatedMember added = start();
+    operator.simulation.note("operator: add " + added);
+    operator.inTime(() ->
+        repeat(
+            added, members -> members.add(idOf(added), deployment.addressOf(added), STEP_TIMEOUT)));
+    return added;
+  }
+
+  void removeVoter(SimulatedMember added) {
+    operator.simulation.note("operator: remove " + added);
+    repeat(added, members -> members.remove(idOf(added)));
+    cluster.retire(added);
+  }
+
   private void remove() {
     List<SimulatedMember> voting = operator.voters();
     boolean hasSpareVoter = voters > deployment.plan.voters() || (hasAutopilot && voters >= 3);
@@ -320,13 +336,17 @@ final class MemberChanges {
         () -> dice.oneIn(3) ? dice.pick(cluster.members()) : cluster.leader());
   }
 
+  private void change(
+      String action, SimulatedMember subject, Function<Membership, List<Member>> request) {
+    begin(action, subject);
+    repeat(subject, request);
+  }
+
   /**
    * Repeats a change on the members other than its {@code subject}. Only a repetition may find that
    * it has been made already.
    */
-  private void change(
-      String action, SimulatedMember subject, Function<Membership, List<Member>> request) {
-    begin(action, subject);
+  private void repeat(SimulatedMember subject, Function<Membership, List<Member>> request) {
     int[] attempts = {0};
     operator.retry(
         operator.othersThan(List.of(subject)),

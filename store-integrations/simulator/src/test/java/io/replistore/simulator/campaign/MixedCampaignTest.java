@@ -46,6 +46,7 @@ class MixedCampaignTest {
   private Mishaps mishaps;
   private Disasters disasters;
   private AimedFaults aimed;
+  private SlowCommits slowCommits;
   private ClientFaults clientFaults;
   private Leftovers leftovers;
   private Upgrade upgrade;
@@ -127,6 +128,7 @@ class MixedCampaignTest {
     leftovers = new Leftovers(operator);
     upgrade = new Upgrade(operator);
     changes = new MemberChanges(operator);
+    slowCommits = new SlowCommits(operator, changes, reads);
     mishaps = new Mishaps(operator, changes);
     disasters = new Disasters(operator, changes, ledger);
     recipes = RecipeWorkload.draw(simulation, deployment, reads, budget);
@@ -217,8 +219,11 @@ class MixedCampaignTest {
       disturb(clientFaults::any);
     }
     if (operator.voters().size() >= 3) {
+      // Otherwise only the leader commits, which the other incidents cover.
+      if (!plan.tuning().leaderLeaseReads()) {
+        disturb(slowCommits::any);
+      }
       // These are last, because a restart would hide a recipe that they have left stuck.
-      disturb(aimed::atEarlyCommit);
       disturb(aimed::atReplication);
       if (cluster.members().size() > 3) {
         disturb(aimed::atMinority);
