@@ -36,6 +36,9 @@ final class AbandonedSessions {
   private boolean isLeading;
   private Session closed;
 
+  /** As the store reports them, because an incident may have replaced the options of the plan. */
+  private SessionOptions defaults;
+
   AbandonedSessions(ClusterOperator operator, SimulatedProcess holder) {
     this.operator = operator;
     this.holder = holder;
@@ -56,21 +59,25 @@ final class AbandonedSessions {
     LeaderWorker worker =
         holder.call(() -> store.coordination().election("abandoned").worker(any -> lead()));
     await(() -> isLeading);
-    retry(() -> closed = store.coordination().openSession(o -> o.ttl(LONG)));
+    retry(() -> closed = store.coordination().openSession(this::withLongTtl));
     retry(() -> closed.lock("abandoned").lock(LONG));
 
     begin(outage);
     operator.attempt(holder, any -> closed.close());
     await(() -> !isLeading);
     // Twice the margin covers the slowest clock.
-    SessionOptions options = operator.deployment.plan.tuning().ofClient().sessions();
-    Duration margin = options.safetyMargin().orElse(options.ttl().dividedBy(5));
+    Duration margin = defaults.safetyMargin().orElse(defaults.ttl().dividedBy(5));
     simulation.sleep(margin.multipliedBy(2).plus(rest));
     simulation.network().heal();
 
     requireReturn(store);
     operator.attempt(holder, any -> worker.close());
     operator.cluster.awaitHealthy();
+  }
+
+  private SessionOptions withLongTtl(SessionOptions ofStore) {
+    defaults = ofStore;
+    return ofStore.ttl(LONG);
   }
 
   private void lead() throws InterruptedException {
