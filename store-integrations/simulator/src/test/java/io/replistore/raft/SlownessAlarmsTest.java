@@ -3,6 +3,7 @@ package io.replistore.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.cluster.Alarm;
+import io.replistore.api.cluster.MemberId;
 import io.replistore.core.NeedsProcesses;
 import io.replistore.simulator.Simulated;
 import io.replistore.simulator.SimulatedCluster;
@@ -85,6 +86,23 @@ class SlownessAlarmsTest {
 
     simulation.network().heal();
     assertThat(within(70, () -> !anyHasSlowNetwork())).isTrue();
+  }
+
+  @Test
+  void formerLeader_leadsAgainAfterItsNetworkHasHealed_keepsTheLeadership() {
+    for (int i = 0; i < 120 && cluster.leader() == leader; i++) {
+      Duration delay = Duration.ofMillis(i % 2 * 250L);
+      others(leader).forEach(other -> simulation.network().delay(other, leader, delay, delay));
+      simulation.sleep(Duration.ofMillis(2_500));
+    }
+    assertThat(cluster.leader()).isNotSameAs(leader);
+    simulation.network().heal();
+    simulation.sleep(Duration.ofSeconds(1));
+
+    leader.store().cluster().transferLeadership(MemberId.of(leader.name()));
+
+    assertThat(has(leader, Alarm.SLOW_NETWORK)).isTrue();
+    assertThat(within(20, () -> cluster.leader() != leader)).isFalse();
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.replistore.raft.internal.common.peers;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
@@ -10,9 +11,10 @@ import java.util.stream.Stream;
  *
  * @param roundTrips the durations of the last polls, newest first
  * @param times when the late responses arrived, oldest first
+ * @param slowSentNanos when the last poll was sent that took much longer than the round trip
  */
-record LatePolls(List<Long> roundTrips, List<Long> times) {
-  static final LatePolls NONE = new LatePolls(List.of(), List.of());
+record LatePolls(List<Long> roundTrips, List<Long> times, OptionalLong slowSentNanos) {
+  static final LatePolls NONE = new LatePolls(List.of(), List.of(), OptionalLong.empty());
 
   private static final long LATE_NANOS = Duration.ofMillis(150).toNanos();
   private static final long WINDOW_NANOS = Duration.ofMinutes(1).toNanos();
@@ -30,13 +32,13 @@ record LatePolls(List<Long> roundTrips, List<Long> times) {
    *     packets
    */
   LatePolls with(long tookNanos, boolean followsFailure, long now) {
-    boolean isLate =
-        followsFailure
-            || roundTrips.stream().anyMatch(earlier -> tookNanos - earlier >= LATE_NANOS);
+    boolean isSlow = roundTrips.stream().anyMatch(earlier -> tookNanos - earlier >= LATE_NANOS);
+    boolean isLate = isSlow || followsFailure;
     boolean isNew = times.isEmpty() || now - times.getLast() >= SPACING_NANOS;
     return new LatePolls(
         Stream.concat(Stream.of(tookNanos), roundTrips.stream()).limit(ROUND_TRIPS).toList(),
-        isLate && isNew ? Stream.concat(recent(now), Stream.of(now)).toList() : times);
+        isLate && isNew ? Stream.concat(recent(now), Stream.of(now)).toList() : times,
+        isSlow ? OptionalLong.of(now - tookNanos) : slowSentNanos);
   }
 
   Stream<Long> recent(long now) {

@@ -105,6 +105,11 @@ public record Peer(
     return late().recent(now).count();
   }
 
+  /** Whether it has responded slowly to a poll that was sent at or after {@code nanos}. */
+  public boolean wasSlowSince(long nanos) {
+    return late().slowSentNanos().stream().anyMatch(sent -> sent - nanos >= 0);
+  }
+
   private Peer with(Poll next) {
     return new Peer(contact, next, announcement, sighting);
   }

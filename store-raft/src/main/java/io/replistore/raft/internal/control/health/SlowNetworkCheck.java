@@ -30,6 +30,10 @@ public final class SlowNetworkCheck {
   private final KnownPeers peers;
   private final LogThrottle warnings;
 
+  // The last term that this member has led, and when it noticed that. Confined to the control loop.
+  private long ledTerm;
+  private long ledSinceNanos;
+
   public SlowNetworkCheck(MemberContext context, KnownPeers peers) {
     this.context = context;
     this.members = context.members();
@@ -38,6 +42,11 @@ public final class SlowNetworkCheck {
   }
 
   public void onRound() {
+    LeaderTracker.View view = context.leadership().view();
+    if (view.isLeading() && view.term() != ledTerm) {
+      ledTerm = view.term();
+      ledSinceNanos = context.ticker().nanos();
+    }
     Optional<String> finding = finding();
     if (finding.isPresent() && warnings.isDue()) {
       log.warn(
@@ -48,9 +57,17 @@ public final class SlowNetworkCheck {
     }
   }
 
-  /** With one slow connection, either end may be at fault. */
+  /**
+   * With one slow connection, either end may be at fault. The counts outlast their cause by a
+   * minute, so a connection must also have been slow in this term.
+   */
   public boolean isUnfitToLead() {
-    return context.leadership().view().isLeading() && needed(unfitToLead()).size() > 1;
+    LeaderTracker.View view = context.leadership().view();
+    if (!view.isLeading() || view.term() != ledTerm) {
+      return false;
+    }
+    List<MemberId> slow = needed(unfitToLead());
+    return slow.stream().filter(id -> peers.get(id).wasSlowSince(ledSinceNanos)).count() > 1;
   }
 
   /** Polls are an election timeout apart, so a long one leaves too few for the higher count. */
