@@ -32,9 +32,13 @@ class IdleClusterTest {
 
     simulation.sleep(Duration.ofSeconds(50));
 
-    List<String> threads =
-        leader.call(
-            () -> Thread.getAllStackTraces().keySet().stream().map(Thread::getName).toList());
+    // Two reports that happen to arrive together start a second urgent thread, which exits 10 s
+    // later. One that stays still fails the test.
+    List<String> threads = threadsOf(leader);
+    for (int seconds = 0; seconds < 30 && hasSecondUrgentThread(threads); seconds++) {
+      simulation.sleep(Duration.ofSeconds(1));
+      threads = threadsOf(leader);
+    }
     assertThat(threads).filteredOn(name -> name.startsWith("JRaft")).hasSize(3 * 3);
     assertThat(threads)
         .filteredOn(name -> name.startsWith("replistore-" + leader.name() + "-"))
@@ -103,6 +107,15 @@ class IdleClusterTest {
 
     subscription.close();
     assertThat(leaders).doesNotContain(Optional.empty());
+  }
+
+  private static List<String> threadsOf(SimulatedMember member) {
+    return member.call(
+        () -> Thread.getAllStackTraces().keySet().stream().map(Thread::getName).toList());
+  }
+
+  private static boolean hasSecondUrgentThread(List<String> threads) {
+    return threads.stream().filter(name -> name.contains("-urgent-")).count() > 1;
   }
 
   private static boolean isLearner(SimulatedMember member) {
