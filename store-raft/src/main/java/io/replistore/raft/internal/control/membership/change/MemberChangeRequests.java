@@ -7,6 +7,7 @@ import io.replistore.api.error.LearnerException;
 import io.replistore.api.error.MemberRemovedException;
 import io.replistore.api.error.NoLeaderException;
 import io.replistore.api.error.StoreException;
+import io.replistore.core.internal.common.threads.Rethrown;
 import io.replistore.core.internal.common.time.Deadline;
 import io.replistore.core.internal.common.time.OpenRequests;
 import io.replistore.core.internal.store.members.MemberChange;
@@ -36,6 +37,7 @@ public final class MemberChangeRequests {
   private final MembershipLeader leader;
   private final Supplier<@Nullable StoreException> rejection;
   private final OpenRequests<PendingChange> open;
+  private final CompletableFuture<StoreException> closed = new CompletableFuture<>();
 
   /**
    * A client whose requests fail with {@code rejection}, unless that returns null.
@@ -53,9 +55,15 @@ public final class MemberChangeRequests {
     this.rejection = rejection;
   }
 
+  /** A closing store calls {@link #close} some time before {@code rejection} reports it. */
+  private @Nullable StoreException currentRejection() {
+    StoreException rejected = rejection.get();
+    return rejected == null && closed.isDone() ? Rethrown.here(closed.join()) : rejected;
+  }
+
   /** Throws if this member cannot make such requests, because it was not added or has failed. */
   public void checkServing() {
-    StoreException rejected = rejection.get();
+    StoreException rejected = currentRejection();
     if (rejected != null) {
       throw rejected;
     }
@@ -66,7 +74,7 @@ public final class MemberChangeRequests {
 
   /** Whether all requests are rejected because this store has stopped. */
   public boolean isRejected() {
-    return rejection.get() != null;
+    return currentRejection() != null;
   }
 
   /** Requests {@code change}; completes with the members right after it. */
@@ -81,8 +89,9 @@ public final class MemberChangeRequests {
     return after;
   }
 
-  /** Fails all pending requests because this store has stopped with {@code cause}. */
+  /** Fails all pending and future requests because this store has stopped with {@code cause}. */
   public void close(StoreException cause) {
+    closed.complete(cause);
     open.forEach(pending -> pending.stop(cause));
   }
 
@@ -103,7 +112,7 @@ public final class MemberChangeRequests {
 
     @Override
     protected @Nullable StoreException rejection() {
-      StoreException rejected = rejection.get();
+      StoreException rejected = currentRejection();
       if (rejected != null) {
         stop(rejected);
       }

@@ -1,11 +1,13 @@
 package io.replistore.raft.internal.control.membership.change;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.MemberRemovedException;
+import io.replistore.api.error.StoreClosedException;
 import io.replistore.core.internal.common.time.Deadline;
 import io.replistore.core.internal.store.members.MemberChange;
 import io.replistore.core.internal.store.members.MemberEntry;
@@ -102,6 +104,17 @@ class MemberChangeRequestsTest {
         .failsWithin(Duration.ZERO)
         .withThrowableThat()
         .withCauseInstanceOf(MemberRemovedException.class);
+  }
+
+  /** A closing store ends its requests before its availability changes. */
+  @Test
+  void request_afterClose_isRejected() {
+    context.leadership.follow(B, 1);
+
+    requests.close(new StoreClosedException());
+
+    assertThatThrownBy(() -> remove(C)).isInstanceOf(StoreClosedException.class);
+    assertThat(requests.isRejected()).isTrue();
   }
 
   /** This member does not lead, so it sends nothing. */
