@@ -168,7 +168,11 @@ public final class ClusterView implements ClusterState {
       throw new UnavailableException("interrupted while waiting", e);
     } catch (TimeoutException e) {
       throw leadership()
-          .noLeaderOr(new UnavailableException("leadership was not transferred in time"));
+          .noLeaderOr(
+              new UnavailableException(
+                  "leadership was not transferred to "
+                      + target
+                      + " within requestTimeout; check that it is running, reachable and caught up"));
     } catch (ExecutionException e) {
       throw Rethrown.here(asUnavailable(Futures.cause(e)));
     }
