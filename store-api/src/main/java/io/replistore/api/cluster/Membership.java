@@ -26,7 +26,8 @@ import java.util.List;
  * <p><b>Outcome.</b> When a call returns, the change has been made, and the result is the list of
  * members right after it. When a call throws a {@link io.replistore.api.error.RequestException} or
  * an {@link io.replistore.api.error.UnavailableException}, nothing has changed; only {@link #add}
- * and {@link #replace}, which take several steps, may then have completed some of them. An {@link
+ * and {@link #replace}, which take several steps, may then have completed some of them. Those steps
+ * stay applied, and repeating the call continues with the rest. An {@link
  * io.replistore.api.error.IndeterminateException} means that the timeout expired before the outcome
  * was known; check {@link #list()} later. If the leader or a message is lost during a call, the
  * store retries the request, and the change is still made only once.
@@ -124,8 +125,8 @@ public interface Membership {
 
   /**
    * Replaces a member that is permanently lost: removes {@code lost}, then {@link #add}s {@code
-   * id}. If this throws, a retry continues where it stopped: it is not an error if {@code lost} is
-   * already removed or {@code id} is already a learner.
+   * id}. If this throws, the completed steps stay applied, and a retry continues where it stopped:
+   * it is not an error if {@code lost} is already removed or {@code id} is already a learner.
    *
    * @param lost the member that is lost; its name cannot be used again
    * @param id the name of the new member; must never have been used in this cluster

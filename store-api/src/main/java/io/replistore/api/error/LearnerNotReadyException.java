@@ -5,7 +5,8 @@ import io.replistore.api.cluster.MemberId;
 /**
  * The learner has not caught up with the leader yet (etcd: {@code can only promote a learner member
  * which is in sync with leader}). Promoting it now would enlarge the quorum with a voter that
- * cannot contribute to it. Nothing was changed; it is still a learner, and can be promoted later.
+ * cannot contribute to it. It is still a learner, and can be promoted later. The steps that {@code
+ * add} or {@code replace} completed before stay applied, and repeating the call continues.
  */
 public final class LearnerNotReadyException extends UnavailableException {
   private static final long serialVersionUID = 1L;
