@@ -79,7 +79,7 @@ class TransferLeadershipTest {
 
     assertThatThrownBy(() -> view.transferLeadership(SELF))
         .isInstanceOf(UnavailableException.class)
-        .hasMessageContaining("in time")
+        .hasMessageContaining("within requestTimeout")
         .hasNoCause();
   }
 
