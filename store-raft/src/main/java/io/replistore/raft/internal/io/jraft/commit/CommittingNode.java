@@ -115,6 +115,9 @@ public abstract class CommittingNode extends VotingNode {
       received.expect(new CommitPoint(request.getCommittedIndex(), request.getTerm()));
     }
     Message response = respondWithoutEntries(request, done);
+    if (!(response instanceof AppendEntriesResponse)) {
+      return response; // The error of a node that has stopped.
+    }
     return !isHeartbeat(request)
             && isConfirmation(response)
             && backpressure.wouldRejectResend(request)

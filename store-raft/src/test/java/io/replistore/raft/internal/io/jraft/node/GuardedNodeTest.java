@@ -9,8 +9,11 @@ import io.replistore.raft.internal.common.context.LeaderTracker;
 import io.replistore.raft.internal.common.leaderlease.LeaderLease;
 import io.replistore.raft.internal.io.jraft.timer.AdaptiveElectionTimeout;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.NodeImpl;
+import io.replistore.raft.shaded.alipay.sofa.jraft.core.NodeMetrics;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.State;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.PeerId;
+import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
+import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.ErrorResponse;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteResponse;
 import java.lang.reflect.Field;
@@ -33,13 +36,32 @@ public class GuardedNodeTest {
         new AdaptiveElectionTimeout(ticker, ELECTION));
   }
 
+  @Test
+  void handleHeartbeat_nodeIsNotRunning_respondsWithAPlainError()
+      throws ReflectiveOperationException {
+    GuardedNode stopped = node();
+    set(stopped, "metrics", new NodeMetrics(false));
+    AppendEntriesRequest heartbeat =
+        AppendEntriesRequest.newBuilder()
+            .setGroupId("test")
+            .setServerId("127.0.0.1:7402")
+            .setPeerId("127.0.0.1:7401")
+            .setTerm(6)
+            .setPrevLogTerm(6)
+            .setPrevLogIndex(100)
+            .setCommittedIndex(99)
+            .build();
+
+    assertThat(stopped.handleAppendEntriesRequest(heartbeat, null))
+        .isInstanceOfSatisfying(
+            ErrorResponse.class, error -> assertThat(error.getUnknownFields().asMap()).isEmpty());
+  }
+
   /** Otherwise one member that receives nothing would depose a leader that all others follow. */
   @Test
   void handlePreVoteRequest_onTheLeader_isRejected() throws ReflectiveOperationException {
     GuardedNode leader = node();
-    Field state = NodeImpl.class.getDeclaredField("state");
-    state.setAccessible(true);
-    state.set(leader, State.STATE_LEADER);
+    set(leader, "state", State.STATE_LEADER);
     RequestVoteRequest request =
         RequestVoteRequest.newBuilder()
             .setGroupId("test")
@@ -53,5 +75,12 @@ public class GuardedNodeTest {
 
     assertThat(leader.handlePreVoteRequest(request))
         .isEqualTo(RequestVoteResponse.newBuilder().setTerm(5).setGranted(false).build());
+  }
+
+  private static void set(GuardedNode node, String name, Object value)
+      throws ReflectiveOperationException {
+    Field field = NodeImpl.class.getDeclaredField(name);
+    field.setAccessible(true);
+    field.set(node, value);
   }
 }
