@@ -67,10 +67,16 @@ final class SessionFactory {
         (method, arguments) ->
             switch (method.getName()) {
               case "prefix" -> prefix;
+              case "origin" -> Proxies.call(realStoreOf(proxy), method, arguments);
               case "withReserve" -> recipeStore(type, proxy, prefix);
               default ->
                   Proxies.call(proxy, ReplicatedStore.class.getMethod(method.getName()), arguments);
             });
+  }
+
+  private static Object realStoreOf(ReplicatedStore proxy) {
+    Object source = field(proxy.coordination(), "SessionSource").orElseThrow();
+    return field(source, "RecipeStore").orElseThrow();
   }
 
   private static Constructor<?> constructorOfTwo(Class<?> type) {
