@@ -156,7 +156,7 @@ public final class KeyValueRequests {
     if (!validator.needsCluster(request, position)) {
       return checkedTxn(validator.checkTxn(request, position), consistency, deadline);
     }
-    // Only a response tells whether the guard of another client or member is of this cluster.
+    // Only a response shows whether the guard of another client or member is of this cluster.
     return send(TxnRequest.when(), Kind.SERIALIZABLE, Map.of(), deadline)
         .thenCompose(_ -> checkedTxn(validator.checkTxn(request, position), consistency, deadline));
   }
