@@ -73,10 +73,7 @@ class OtherInstanceTest {
   void memberWithoutData_waitsUntilItRecognizesAGuard_S5_18() {
     try (TestCluster cluster = TestCluster.open()) {
       Compare guard = guard(cluster.leader().store());
-      TestMember empty = cluster.followers().getFirst();
-      empty.stop();
-      empty.loseDisk();
-      cluster.network().isolate(empty);
+      TestMember empty = isolatedWithoutData(cluster);
       TxnRequest write = TxnRequest.when(guard).then(Op.put("a", "1"));
 
       var result = empty.restart().async().txn(write, o -> o.timeout(Duration.ofMinutes(1)));
@@ -90,10 +87,7 @@ class OtherInstanceTest {
   void memberWithoutData_rejectsAnInvalidTransactionWithoutAQuorum() {
     try (TestCluster cluster = TestCluster.open()) {
       Compare guard = guard(cluster.leader().store());
-      TestMember empty = cluster.followers().getFirst();
-      empty.stop();
-      empty.loseDisk();
-      cluster.network().isolate(empty);
+      TestMember empty = isolatedWithoutData(cluster);
 
       assertRejectsInvalidTransactions(empty.restart(), guard);
     }
@@ -119,5 +113,13 @@ class OtherInstanceTest {
         .isInstanceOf(InvalidArgumentException.class);
     assertThatThrownBy(() -> store.async().txn(duplicates))
         .isInstanceOf(DuplicateKeyException.class);
+  }
+
+  private static TestMember isolatedWithoutData(TestCluster cluster) {
+    TestMember empty = cluster.followers().getFirst();
+    empty.stop();
+    empty.loseDisk();
+    cluster.network().isolate(empty);
+    return empty;
   }
 }
