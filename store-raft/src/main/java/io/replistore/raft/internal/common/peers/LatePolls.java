@@ -1,6 +1,7 @@
 package io.replistore.raft.internal.common.peers;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
@@ -11,7 +12,8 @@ import java.util.stream.Stream;
  *
  * @param roundTrips the durations of the last polls, newest first
  * @param times when the late responses arrived, oldest first
- * @param slowSentNanos when the last poll was sent that took much longer than the round trip
+ * @param slowSentNanos when the last poll was sent that took much longer than the round trip; empty
+ *     once all of {@code roundTrips} are alike again
  */
 record LatePolls(List<Long> roundTrips, List<Long> times, OptionalLong slowSentNanos) {
   static final LatePolls NONE = new LatePolls(List.of(), List.of(), OptionalLong.empty());
@@ -35,10 +37,15 @@ record LatePolls(List<Long> roundTrips, List<Long> times, OptionalLong slowSentN
     boolean isSlow = roundTrips.stream().anyMatch(earlier -> tookNanos - earlier >= LATE_NANOS);
     boolean isLate = isSlow || followsFailure;
     boolean isNew = times.isEmpty() || now - times.getLast() >= SPACING_NANOS;
+    List<Long> last =
+        Stream.concat(Stream.of(tookNanos), roundTrips.stream()).limit(ROUND_TRIPS).toList();
+    boolean isSteady = Collections.max(last) - Collections.min(last) < LATE_NANOS;
     return new LatePolls(
-        Stream.concat(Stream.of(tookNanos), roundTrips.stream()).limit(ROUND_TRIPS).toList(),
+        last,
         isLate && isNew ? Stream.concat(recent(now), Stream.of(now)).toList() : times,
-        isSlow ? OptionalLong.of(now - tookNanos) : slowSentNanos);
+        isSlow
+            ? OptionalLong.of(now - tookNanos)
+            : isSteady ? OptionalLong.empty() : slowSentNanos);
   }
 
   Stream<Long> recent(long now) {

@@ -105,7 +105,7 @@ public record Peer(
     return late().recent(now).count();
   }
 
-  /** Whether it has responded slowly to a poll that was sent at or after {@code nanos}. */
+  /** Whether one of its last few polls was slow, and was sent at or after {@code nanos}. */
   public boolean wasSlowSince(long nanos) {
     return late().slowSentNanos().stream().anyMatch(sent -> sent - nanos >= 0);
   }

@@ -59,7 +59,7 @@ public final class SlowNetworkCheck {
 
   /**
    * With one slow connection, either end may be at fault. The counts outlast their cause by a
-   * minute, so a connection must also have been slow in this term.
+   * minute, so a connection must also have been slow in this term, and still be slow.
    */
   public boolean isUnfitToLead() {
     LeaderTracker.View view = context.leadership().view();
