@@ -462,7 +462,8 @@ public final class DirectoryDisk implements MemberDisk {
     try {
       marker.write(directory.metaDirectory(), reason);
     } catch (IOException e) {
-      throw new StorageException("cannot write the " + marker + " file", e);
+      throw new StorageException(
+          "cannot write " + directory.metaDirectory().resolve(marker.name()), e);
     }
   }
 

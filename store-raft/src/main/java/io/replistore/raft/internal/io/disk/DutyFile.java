@@ -67,12 +67,16 @@ final class DutyFile implements DutyStorage {
     if (isClosed) {
       return;
     }
-    write(text);
-    DurableFiles.syncFile(file);
-    if (!isNameDurable) {
-      DurableFiles.syncDirectory(directory);
-      DurableFiles.syncNameIfPossible(directory);
-      isNameDurable = true;
+    try {
+      write(text);
+      DurableFiles.syncFile(file);
+      if (!isNameDurable) {
+        DurableFiles.syncDirectory(directory);
+        DurableFiles.syncNameIfPossible(directory);
+        isNameDurable = true;
+      }
+    } catch (IOException e) {
+      throw new IOException("cannot write " + file, e);
     }
   }
 

@@ -42,13 +42,17 @@ final class UpgradeFile implements UpgradeStorage {
   }
 
   /** A restored directory has the current format before its cluster, and no window either. */
-  void load(ClusterVersion format) throws IOException {
+  void load(ClusterVersion format) {
     if (format == ClusterVersion.CURRENT) {
       text = NEW;
       return;
     }
-    String found = Files.isRegularFile(file) ? new String(Files.readAllBytes(file), UTF_8) : "";
-    text = Checksums.isSealed(found) ? found : "";
+    try {
+      String found = new String(Files.readAllBytes(file), UTF_8);
+      text = Checksums.isSealed(found) ? found : "";
+    } catch (IOException _) {
+      text = ""; // The next save reports a failure that lasts.
+    }
   }
 
   @Override
@@ -65,11 +69,15 @@ final class UpgradeFile implements UpgradeStorage {
   @Override
   public void save(Duration elapsed) throws IOException {
     String next = Checksums.seal(FORMAT_LINE + "seconds=" + elapsed.toSeconds() + "\n");
-    if (!Files.isDirectory(directory)) {
-      PrivateFiles.createDirectory(directory);
-      DurableFiles.syncNameIfPossible(directory);
+    try {
+      if (!Files.isDirectory(directory)) {
+        PrivateFiles.createDirectory(directory);
+        DurableFiles.syncNameIfPossible(directory);
+      }
+      DurableFiles.replace(file, next.getBytes(UTF_8));
+    } catch (IOException e) {
+      throw new IOException("cannot write " + file, e);
     }
-    DurableFiles.replace(file, next.getBytes(UTF_8));
     text = next;
   }
 }
