@@ -17,6 +17,7 @@ import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.context.RaftThreads;
 import io.replistore.raft.internal.common.identity.ClusterIdGuard;
+import io.replistore.raft.internal.common.notes.Note;
 import io.replistore.raft.internal.common.peers.KnownPeers;
 import io.replistore.raft.internal.common.peers.LeaderSearch;
 import io.replistore.raft.internal.common.peers.Prober;
@@ -126,7 +127,7 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
       node = new MemberNode(context, state, new CommitMarks(disk.commitMarks()), base.onObsolete());
       prober = new Prober(context, peers, node);
       leaderSearch = new LeaderSearch(context, prober);
-      clones = new CloneCheck(context, prober, disk::recordClone, this::onClone);
+      clones = new CloneCheck(context, prober, disk.notes(), this::onClone);
       launcher = new NodeLauncher(context, base, clusterId, this::wiring);
       snapshots =
           new MemberSnapshots(
@@ -258,7 +259,7 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
   public void onFailure(StoreException cause) {
     try {
       if (cause instanceof CorruptionException damage && Divergence.isCauseOf(damage)) {
-        disk.recordDivergence(damage.finding());
+        disk.notes().write(Note.DIVERGED, damage.finding());
       }
     } catch (StoreException e) {
       cause.addSuppressed(e);

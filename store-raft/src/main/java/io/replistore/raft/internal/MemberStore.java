@@ -8,7 +8,6 @@ import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.internal.Log;
-import io.replistore.core.internal.common.duty.DutyStorage;
 import io.replistore.core.internal.common.health.DataCheck;
 import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.threads.StoreThreads;
@@ -34,6 +33,7 @@ import io.replistore.raft.internal.common.context.RaftThreads;
 import io.replistore.raft.internal.common.lifecycle.CloseDeadline;
 import io.replistore.raft.internal.common.lifecycle.Lifecycle;
 import io.replistore.raft.internal.common.lifecycle.Lifecycle.Event;
+import io.replistore.raft.internal.common.notes.Note;
 import io.replistore.raft.internal.control.bootstrap.OwnBackups;
 import io.replistore.raft.internal.control.loop.MemberBase;
 import io.replistore.raft.internal.control.recovery.Recovery;
@@ -47,7 +47,6 @@ import io.replistore.raft.internal.io.MemberEnvironment;
 import io.replistore.raft.internal.io.disk.DamagedDirectory;
 import io.replistore.raft.internal.io.jraft.MemberDisk;
 import io.replistore.raft.internal.io.memory.MemoryDisk;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -67,6 +66,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
   private static final Log log = Slf4jLog.of(MemberStore.class);
+
+  private static final String OBSOLETE =
+      "this data directory is obsolete: the member now uses a newer one. Delete this one, and start it empty only if the other instance is gone";
 
   private final RaftStoreConfig config;
   private final StoreSettings settings;
@@ -132,7 +134,7 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
       addLimited(() -> disk.close());
       threads = new StoreThreads(threadPrefix(), 2, environment.gate()::pass);
       closer.add(() -> deadline.runInOrder(threads::close));
-      sessions = RecordedSessions.of(config, disk.sessions(), threads.callbacks());
+      sessions = RecordedSessions.of(config, disk, threads.callbacks());
       raftThreads = newRaftThreads();
       addLimited(() -> raftThreads.close());
       lessor = new LessorLifecycle(threads.ticker(), config);
@@ -353,20 +355,14 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
     return assembly().space().guard().quota();
   }
 
-  /** Follows the disk, which a repair or a reopen replaces. */
   @Override
-  public DutyStorage dutyStorage() {
-    return new DutyStorage() {
-      @Override
-      public String load() {
-        return disk.duties().load();
-      }
+  public String savedDuties() {
+    return disk.notes().read(Note.DUTIES).orElse("");
+  }
 
-      @Override
-      public void save(String text) throws IOException {
-        disk.duties().save(text);
-      }
-    };
+  @Override
+  public void saveDuties(String text) {
+    disk.notes().write(Note.DUTIES, text);
   }
 
   @Override
@@ -427,7 +423,7 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
       whileClosed.run();
       damage = null;
       disk = openDisk();
-      sessions.ifPresent(recorded -> recorded.moveTo(disk.sessions()));
+      sessions.ifPresent(recorded -> recorded.moveTo(disk));
       return reopenState();
     });
     lifecycle.fire(Event.REOPEN);
@@ -453,8 +449,7 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
   @Override
   public void retire() {
     try {
-      disk.recordReplacement(
-          "this data directory is obsolete: the member now uses a newer one. Delete this one, and start it empty only if the other instance is gone");
+      disk.notes().write(Note.REPLACED, OBSOLETE);
     } finally {
       assembly().node().onRemoved();
     }

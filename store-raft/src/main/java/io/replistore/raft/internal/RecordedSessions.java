@@ -8,7 +8,9 @@ import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.threads.CoalescingTask;
 import io.replistore.core.internal.recipes.session.SessionJournal;
 import io.replistore.raft.RaftStoreConfig;
-import io.replistore.raft.internal.io.jraft.SessionStorage;
+import io.replistore.raft.internal.io.disk.DirectoryDisk;
+import io.replistore.raft.internal.io.disk.SessionFile;
+import io.replistore.raft.internal.io.jraft.MemberDisk;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -16,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The sessions that the next process revokes if this one crashes: its own, and those of its
@@ -28,13 +31,15 @@ final class RecordedSessions implements SessionJournal {
   private final RaftStoreConfig config;
   private final CoalescingTask saver;
   private final Map<LeaseId, Duration> inherited;
-  private volatile SessionStorage storage = SessionStorage.NONE;
+
+  /** Null on the heap, because only the lock of a directory proves the end of a process. */
+  private volatile @Nullable SessionFile file;
 
   /** The safety margin of each lease, oldest first. */
   @GuardedBy("this")
   private final Map<LeaseId, Duration> margins;
 
-  private RecordedSessions(RaftStoreConfig config, SessionStorage first, Executor executor) {
+  private RecordedSessions(RaftStoreConfig config, MemberDisk first, Executor executor) {
     this.config = config;
     this.saver = new CoalescingTask(executor, this::save);
     this.inherited = open(first);
@@ -42,10 +47,9 @@ final class RecordedSessions implements SessionJournal {
   }
 
   /** Empty without {@code revokesPredecessorSessions}. Tasks may block {@code executor}. */
-  static Optional<RecordedSessions> of(
-      RaftStoreConfig config, SessionStorage storage, Executor executor) {
+  static Optional<RecordedSessions> of(RaftStoreConfig config, MemberDisk disk, Executor executor) {
     return config.revokesPredecessorSessions()
-        ? Optional.of(new RecordedSessions(config, storage, executor))
+        ? Optional.of(new RecordedSessions(config, disk, executor))
         : Optional.empty();
   }
 
@@ -62,15 +66,16 @@ final class RecordedSessions implements SessionJournal {
   }
 
   /** Continues on a disk that was reopened or replaced. */
-  void moveTo(SessionStorage next) {
+  void moveTo(MemberDisk next) {
     Map<LeaseId, Duration> _ = open(next);
     saver.signal();
   }
 
-  private Map<LeaseId, Duration> open(SessionStorage next) {
-    storage = next;
+  private Map<LeaseId, Duration> open(MemberDisk next) {
+    SessionFile found = next instanceof DirectoryDisk directory ? directory.sessions() : null;
+    file = found;
     try {
-      return next.open();
+      return found == null ? Map.of() : found.open();
     } catch (IOException e) {
       log.info(
           "revokesPredecessorSessions has no effect; after a crash, sessions expire store={} member={} reason={}",
@@ -98,8 +103,11 @@ final class RecordedSessions implements SessionJournal {
   }
 
   private void save() {
+    SessionFile current = file;
     try {
-      storage.save(copy());
+      if (current != null) {
+        current.save(copy());
+      }
     } catch (IOException e) {
       log.debug("cannot record the sessions; after a crash, they expire", e);
     }

@@ -116,7 +116,7 @@ public final class ControlPlane implements ControlLoop.Round {
             loop,
             clones,
             base.disk()::base,
-            base.disk().overlap());
+            base.disk().notes());
     health =
         new HealthService(context, state, requests, node, prober, space, replication, membership);
     directory = new DirectoryWatch(context, base.disk(), state, health.stalls());
@@ -129,7 +129,7 @@ public final class ControlPlane implements ControlLoop.Round {
             context,
             state,
             protection.standing(),
-            base.disk().restartGap(),
+            base.disk().notes(),
             mayLoadFiles,
             prober.known(),
             base.threads().checks(),

@@ -15,6 +15,7 @@ import io.replistore.raft.internal.common.context.NotLeaderSignal;
 import io.replistore.raft.internal.common.context.Procedures;
 import io.replistore.raft.internal.common.context.ReplicationControl;
 import io.replistore.raft.internal.common.identity.ClusterIdGuard;
+import io.replistore.raft.internal.common.notes.UpgradeNote;
 import io.replistore.raft.internal.common.peers.KnownPeers;
 import io.replistore.raft.internal.common.peers.Prober;
 import io.replistore.raft.internal.common.wire.MemberSettings;
@@ -87,7 +88,7 @@ final class MembershipService {
         new UpgradeClock(
             context,
             peers,
-            base.disk().upgrade(),
+            new UpgradeNote(base.disk().notes(), base.disk().version()),
             state.duties().get(DutyKind.UPGRADE_PROGRESS),
             loop);
     finalizer =

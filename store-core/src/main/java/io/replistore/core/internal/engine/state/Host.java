@@ -2,7 +2,6 @@ package io.replistore.core.internal.engine.state;
 
 import io.replistore.api.cluster.Alarm;
 import io.replistore.api.error.StoreException;
-import io.replistore.core.internal.common.duty.DutyStorage;
 import io.replistore.core.internal.common.health.DataCheck;
 import io.replistore.core.internal.recipes.session.SessionJournal;
 import java.time.Duration;
@@ -10,8 +9,8 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /**
- * What the replication layer adds to a {@link LocalState}. Any thread; only {@link #admit} may
- * block.
+ * What the replication layer adds to a {@link LocalState}. Any thread; only {@link #admit} and the
+ * methods for duties may block.
  */
 public interface Host {
   Availability availability();
@@ -59,10 +58,13 @@ public interface Host {
     return new Quota(0);
   }
 
-  /** Where the state of duties outlives the process. */
-  default DutyStorage dutyStorage() {
-    return DutyStorage.NONE;
+  /** The state of the duties in the previous process; empty if it is missing or damaged. */
+  default String savedDuties() {
+    return "";
   }
+
+  /** Saves the state of the duties, if the data outlives the process. */
+  default void saveDuties(String text) {}
 
   /** Where the sessions are recorded for the next process. */
   default SessionJournal sessionJournal() {

@@ -123,7 +123,8 @@ public final class LocalState implements AutoCloseable {
     this.timings = new LatencyRecorder(ticker);
     this.threads = threads;
     this.certificates = new CertificateMonitor(self, ticker, threads::callListener);
-    this.duties = new Duties(self.name(), ticker, host.dutyStorage(), threads.background());
+    this.duties =
+        new Duties(self.name(), ticker, host.savedDuties(), host::saveDuties, threads.background());
     this.alarmSources = new AlarmSources(host, quotaAlarm, leaseMemory, certificates, duties);
     Commits commits = new Commits();
     this.store = openStore(storage, commits, memory.cacheBytes());

@@ -3,6 +3,7 @@ package io.replistore.core.internal.common.duty;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.cluster.Alarm;
+import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.core.LogLines;
 import io.replistore.core.time.ManualTicker;
@@ -26,20 +27,14 @@ class DutiesTest {
   private Duties duties;
   private Duty duty;
 
-  private static final class Disk implements DutyStorage {
+  private static final class Disk {
     String saved = "";
     int writes;
     boolean isBroken;
 
-    @Override
-    public String load() {
-      return saved;
-    }
-
-    @Override
-    public void save(String text) throws IOException {
+    void save(String text) {
       if (isBroken) {
-        throw FAILURE;
+        throw new StorageException("cannot write", FAILURE);
       }
       saved = text;
       writes++;
@@ -49,7 +44,7 @@ class DutiesTest {
   /** Like a crash, this saves nothing. */
   @BeforeEach
   void restart() {
-    duties = new Duties("a", clock, disk, Runnable::run, log);
+    duties = new Duties("a", clock, disk.saved, disk::save, Runnable::run, log);
     duty = duties.get(DutyKind.AUTO_COMPACTION);
   }
 

@@ -7,6 +7,8 @@ import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.context.Retries;
+import io.replistore.raft.internal.common.notes.Note;
+import io.replistore.raft.internal.common.notes.Notes;
 import io.replistore.raft.internal.common.peers.Prober;
 import io.replistore.raft.internal.control.clones.CloneSearch.Duplicate;
 import java.time.Duration;
@@ -45,7 +47,7 @@ public final class CloneCheck implements AutoCloseable {
   private final Members members;
   private final CloneSearch search;
   private final ListedPeers listed;
-  private final Consumer<String> record;
+  private final Notes notes;
   private final Consumer<StoreException> stop;
   private volatile boolean closed;
   private final CompletableFuture<Void> firstVerdict = new CompletableFuture<>();
@@ -53,20 +55,17 @@ public final class CloneCheck implements AutoCloseable {
   /**
    * Isolates the member if it has moved, so this must precede opening its port.
    *
-   * @param record persists that the directory is a copy; may block
+   * @param notes record that the directory is a copy
    * @param stop stops the member
    */
   public CloneCheck(
-      MemberContext context,
-      Prober prober,
-      Consumer<String> record,
-      Consumer<StoreException> stop) {
+      MemberContext context, Prober prober, Notes notes, Consumer<StoreException> stop) {
     this.stop = stop;
     this.context = context;
     this.config = context.config();
     this.members = context.members();
     this.search = new CloneSearch(members, context.calls(), prober);
-    this.record = record;
+    this.notes = notes;
     this.listed = new ListedPeers(config, members);
     members.addresses().avoid(listed::isLeftBehind);
     members.isolation().set(members.otherAddress().isPresent() && !members.isAlone());
@@ -206,7 +205,7 @@ public final class CloneCheck implements AutoCloseable {
     try {
       if (rejection.isPermanent()) {
         // Otherwise a restart would succeed whenever the original happens to be down.
-        record.accept(rejection.reason());
+        notes.write(Note.CLONED, rejection.reason());
       }
     } catch (StoreException e) {
       failure.addSuppressed(e);

@@ -3,11 +3,11 @@ package io.replistore.raft.internal.control.clones;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.internal.Log;
 import io.replistore.api.internal.MessageText;
-import io.replistore.core.internal.common.duty.DutyStorage;
 import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.context.PeerCalls;
+import io.replistore.raft.internal.common.notes.Notes;
 import io.replistore.raft.internal.common.peers.KnownPeers;
 import io.replistore.raft.internal.common.peers.Prober;
 import io.replistore.raft.internal.common.wire.MemberSettings;
@@ -72,7 +72,7 @@ public final class NameCheck {
       Executor loop,
       CloneCheck clones,
       LongSupplier base,
-      DutyStorage savedOverlap) {
+      Notes notes) {
     this.context = context;
     this.members = context.members();
     this.peers = prober.known();
@@ -81,7 +81,7 @@ public final class NameCheck {
     this.loop = loop;
     this.clones = clones;
     this.base = base;
-    this.overlap = new Overlap(savedOverlap, context.ticker());
+    this.overlap = new Overlap(notes, context.ticker());
   }
 
   /**

@@ -1,10 +1,11 @@
 package io.replistore.raft.internal.control.clones;
 
+import io.replistore.api.error.StorageException;
 import io.replistore.api.internal.Log;
-import io.replistore.core.internal.common.duty.DutyStorage;
 import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.time.Ticker;
-import java.io.IOException;
+import io.replistore.raft.internal.common.notes.Note;
+import io.replistore.raft.internal.common.notes.Notes;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -19,13 +20,13 @@ final class Overlap {
   /** One sighting is no evidence about a longer gap, such as a pause of this process. */
   private static final Duration STEP_MAX = Duration.ofSeconds(10);
 
-  private final DutyStorage storage;
+  private final Notes notes;
   private final Ticker ticker;
   private @Nullable Duration total;
   private long seenNanos;
 
-  Overlap(DutyStorage storage, Ticker ticker) {
-    this.storage = storage;
+  Overlap(Notes notes, Ticker ticker) {
+    this.notes = notes;
     this.ticker = ticker;
     seenNanos = ticker.nanos();
   }
@@ -33,14 +34,14 @@ final class Overlap {
   /** Records a sighting of the member, and returns the total. Blocks. */
   Duration extend() {
     if (total == null) {
-      String saved = storage.load().strip();
+      String saved = notes.read(Note.OVERLAP).orElse("").strip();
       total = saved.isEmpty() ? Duration.ZERO : Duration.parse(saved);
     }
     total = total.plusNanos(Math.min(sinceSighting().toNanos(), STEP_MAX.toNanos()));
     seenNanos = ticker.nanos();
     try {
-      storage.save(total + "\n");
-    } catch (IOException e) {
+      notes.write(Note.OVERLAP, total + "\n");
+    } catch (StorageException e) {
       log.debug("cannot save the overlap; a restart prolongs the wait", e);
     }
     return total;

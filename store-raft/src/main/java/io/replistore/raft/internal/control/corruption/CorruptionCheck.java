@@ -5,7 +5,6 @@ import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.core.internal.common.duty.Duty;
 import io.replistore.core.internal.common.duty.DutyKind;
-import io.replistore.core.internal.common.duty.DutyStorage;
 import io.replistore.core.internal.common.health.DataCheck;
 import io.replistore.core.internal.engine.state.LocalState;
 import io.replistore.core.internal.store.members.ClusterVersion.Feature;
@@ -14,6 +13,7 @@ import io.replistore.raft.internal.common.context.LeaderTracker;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.context.Procedures;
+import io.replistore.raft.internal.common.notes.Notes;
 import io.replistore.raft.internal.common.peers.KnownPeers;
 import io.replistore.raft.internal.common.wire.CheckCodec;
 import io.replistore.raft.internal.common.wire.CheckCodec.Legacy;
@@ -62,7 +62,7 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
       MemberContext context,
       LocalState state,
       Standing standing,
-      DutyStorage gapStorage,
+      Notes notes,
       boolean mayLoadFiles,
       KnownPeers peers,
       Procedures procedures,
@@ -75,7 +75,7 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
     this.interval = context.config().corruptionCheckInterval();
     this.duty = state.duties().get(DutyKind.CORRUPTION_CHECK);
     duty.setInterval(interval);
-    this.gap = new RestartGap(gapStorage, ticker, interval, state.threads().background());
+    this.gap = new RestartGap(notes, ticker, interval, state.threads().background());
     boolean isRestart = state.store().meta().appliedIndex() > 0;
     this.schedule = new CheckSchedule(ticker, interval, standing, gap, isRestart, mayLoadFiles);
     this.scans = new LocalScans(context, state, schedule, () -> isHurried, this::onScanFailure);

@@ -1,11 +1,12 @@
 package io.replistore.raft.internal.control.corruption;
 
+import io.replistore.api.error.StorageException;
 import io.replistore.api.internal.Log;
-import io.replistore.core.internal.common.duty.DutyStorage;
 import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.threads.CoalescingTask;
 import io.replistore.core.time.Ticker;
-import java.io.IOException;
+import io.replistore.raft.internal.common.notes.Note;
+import io.replistore.raft.internal.common.notes.Notes;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.regex.Matcher;
@@ -23,7 +24,7 @@ final class RestartGap {
   private static final Log log = Slf4jLog.of(RestartGap.class);
   private static final Pattern TEXT = Pattern.compile("(\\d{1,18}) (\\d{1,18})\n");
 
-  private final DutyStorage storage;
+  private final Notes notes;
   private final Ticker ticker;
   private final Duration interval;
   private final CoalescingTask saving;
@@ -33,12 +34,12 @@ final class RestartGap {
   private volatile boolean isUnwritable;
 
   /** {@code executor} may block on the disk. */
-  RestartGap(DutyStorage storage, Ticker ticker, Duration interval, Executor executor) {
-    this.storage = storage;
+  RestartGap(Notes notes, Ticker ticker, Duration interval, Executor executor) {
+    this.notes = notes;
     this.ticker = ticker;
     this.interval = interval;
     this.saving = new CoalescingTask(executor, this::save);
-    this.text = storage.load();
+    this.text = notes.read(Note.CHECK).orElse("");
     this.leftAtStart = left(text, ticker.epochMillis(), interval);
   }
 
@@ -98,8 +99,8 @@ final class RestartGap {
 
   private void save() {
     try {
-      storage.save(text);
-    } catch (IOException e) {
+      notes.write(Note.CHECK, text);
+    } catch (StorageException e) {
       isUnwritable = true;
       log.debug("cannot save the time of the corruption check; each start causes a check", e);
     }

@@ -1,11 +1,11 @@
 package io.replistore.raft.internal.control.corruption;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.replistore.raft.internal.io.jraft.DataMarks;
-import io.replistore.raft.internal.io.jraft.DataMarks.Mark;
-import java.util.EnumSet;
+import io.replistore.raft.internal.common.notes.Note;
+import io.replistore.raft.internal.common.notes.Notes;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /**
  * What the corruption check knows about this member's data, across restarts.
@@ -20,8 +20,8 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class Standing implements AutoCloseable {
 
-  private final DataMarks storage;
-  private final Set<Mark> marks = ConcurrentHashMap.newKeySet();
+  private final Notes notes;
+  private final Set<Note> marks = ConcurrentHashMap.newKeySet();
 
   /** The last index of the snapshot that was installed last. */
   private volatile long copiedIndex;
@@ -29,17 +29,19 @@ public final class Standing implements AutoCloseable {
   @GuardedBy("this")
   private boolean isClosed;
 
-  public Standing(DataMarks storage) {
-    this.storage = storage;
-    EnumSet.allOf(Mark.class).stream().filter(storage::has).forEach(marks::add);
+  public Standing(Notes notes) {
+    this.notes = notes;
+    Stream.of(Note.WITNESS, Note.DISPUTED)
+        .filter(mark -> notes.read(mark).isPresent())
+        .forEach(marks::add);
   }
 
   boolean isWitness() {
-    return marks.contains(Mark.WITNESS);
+    return marks.contains(Note.WITNESS);
   }
 
   boolean isDisputed() {
-    return marks.contains(Mark.DISPUTED);
+    return marks.contains(Note.DISPUTED);
   }
 
   /**
@@ -56,31 +58,31 @@ public final class Standing implements AutoCloseable {
 
   /** The member has applied nothing yet, so its data will come from the log. */
   public void onEmpty() {
-    set(Mark.WITNESS, true);
+    set(Note.WITNESS, true);
   }
 
   /** To be called before another member's snapshot, which ends at {@code index}, is loaded. */
   public synchronized void beforeCopy(long index) {
-    set(Mark.WITNESS, false);
+    set(Note.WITNESS, false);
     copiedIndex = index;
   }
 
   /** A majority has confirmed the data that this member had at {@code appliedIndex}. */
   synchronized void onVerified(long appliedIndex) {
     if (appliedIndex >= copiedIndex) {
-      set(Mark.WITNESS, true);
+      set(Note.WITNESS, true);
     }
   }
 
   void setDisputed(boolean isDisputed) {
     if (isDisputed() != isDisputed) {
-      set(Mark.DISPUTED, isDisputed);
+      set(Note.DISPUTED, isDisputed);
     }
   }
 
-  private synchronized void set(Mark mark, boolean isSet) {
+  private synchronized void set(Note mark, boolean isSet) {
     if (!isClosed && marks.contains(mark) != isSet) {
-      storage.set(mark, isSet);
+      notes.mark(mark, isSet);
       boolean _ = isSet ? marks.add(mark) : marks.remove(mark);
     }
   }

@@ -18,7 +18,7 @@ public final class DataProtection implements AutoCloseable {
   public DataProtection(RaftStoreConfig config, MemberBase base) {
     disk = base.disk();
     state = base.state();
-    standing = new Standing(disk);
+    standing = new Standing(disk.notes());
     kept = new KeptDataAlarm(config, state);
     kept.refresh();
   }

@@ -1,13 +1,12 @@
 package io.replistore.raft.internal.control.repair;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
+import io.replistore.api.error.StorageException;
 import io.replistore.api.internal.Log;
 import io.replistore.core.internal.common.log.Slf4jLog;
-import io.replistore.core.internal.store.storage.DurableFiles;
 import io.replistore.core.time.Ticker;
-import java.io.IOException;
-import java.nio.file.Files;
+import io.replistore.raft.internal.common.notes.Note;
+import io.replistore.raft.internal.common.notes.Notes;
+import io.replistore.raft.internal.io.disk.NoteFiles;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -16,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The repairs of the last hour, kept across restarts in the file {@code REPAIRS} as lines of Unix
+ * The repairs of the last hour, kept across restarts in {@link Note#REPAIRS} as lines of Unix
  * milliseconds. The wall clock only bridges the restart; a running member uses the monotonic one. A
  * damaged file counts as empty, because it must not prevent a repair.
  */
@@ -27,16 +26,21 @@ final class RepairHistory {
   private static final int REPAIRS_MAX = 3;
 
   private static final Duration WINDOW = Duration.ofHours(1);
-  private static final long FILE_BYTES_MAX = 1_024;
+  private static final int TEXT_CHARS_MAX = 1_024;
 
   private final Path file;
+
+  /** Not those of the member's disk, which is a stand-in while the directory is damaged. */
+  private final Notes notes;
+
   private final Ticker ticker;
 
   /** The monotonic times of the repairs. One thread at a time writes it. */
   private volatile List<Long> times = List.of();
 
   RepairHistory(Path dataDirectory, Ticker ticker) {
-    this.file = dataDirectory.resolve("REPAIRS");
+    this.file = dataDirectory.resolve(Note.REPAIRS.path());
+    this.notes = new NoteFiles(dataDirectory);
     this.ticker = ticker;
   }
 
@@ -57,14 +61,12 @@ final class RepairHistory {
 
   private List<Long> read() {
     try {
-      if (!Files.exists(file) || Files.size(file) > FILE_BYTES_MAX) {
-        return List.of();
-      }
-      return Files.readAllLines(file, ISO_8859_1).stream()
+      return notes.read(Note.REPAIRS).filter(text -> text.length() <= TEXT_CHARS_MAX).stream()
+          .flatMap(String::lines)
           .filter(line -> line.matches("[0-9]{1,18}"))
           .map(Long::valueOf)
           .toList();
-    } catch (IOException e) {
+    } catch (StorageException e) {
       log.warn("cannot read the times of earlier repairs path={}", file, e);
       return List.of();
     }
@@ -78,8 +80,8 @@ final class RepairHistory {
 
   private void save() {
     try {
-      DurableFiles.replace(file, text().getBytes(ISO_8859_1));
-    } catch (IOException e) {
+      notes.write(Note.REPAIRS, text());
+    } catch (StorageException e) {
       log.warn("cannot record the repair; a restart will not count it path={}", file, e);
     }
   }

@@ -2,6 +2,7 @@ package io.replistore.raft.internal.control.upgrade;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.RollbackWindow;
+import io.replistore.api.error.StorageException;
 import io.replistore.api.internal.Log;
 import io.replistore.core.internal.common.duty.Duty;
 import io.replistore.core.internal.common.log.Slf4jLog;
@@ -11,11 +12,10 @@ import io.replistore.core.internal.store.members.MemberTable;
 import io.replistore.raft.internal.common.context.LeaderTracker;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.Members;
+import io.replistore.raft.internal.common.notes.UpgradeNote;
 import io.replistore.raft.internal.common.peers.KnownPeers;
 import io.replistore.raft.internal.common.wire.PeerCall;
 import io.replistore.raft.internal.common.wire.UpgradeProgress;
-import io.replistore.raft.internal.io.jraft.UpgradeStorage;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -46,7 +46,7 @@ public final class UpgradeClock {
   private final MemberContext context;
   private final Members members;
   private final KnownPeers peers;
-  private final UpgradeStorage storage;
+  private final UpgradeNote storage;
   private final Executor loop;
   private final Duty duty;
   private final AtomicBoolean isSaving = new AtomicBoolean();
@@ -63,7 +63,7 @@ public final class UpgradeClock {
 
   /** {@code loop} is the thread that calls {@link #onRound}. */
   public UpgradeClock(
-      MemberContext context, KnownPeers peers, UpgradeStorage storage, Duty duty, Executor loop) {
+      MemberContext context, KnownPeers peers, UpgradeNote storage, Duty duty, Executor loop) {
     this.duty = duty;
     this.context = context;
     this.members = context.members();
@@ -181,7 +181,7 @@ public final class UpgradeClock {
     try {
       storage.save(progress.elapsed());
       duty.onSuccess();
-    } catch (IOException e) {
+    } catch (StorageException e) {
       duty.onFailure(e);
     } finally {
       isSaving.set(false);

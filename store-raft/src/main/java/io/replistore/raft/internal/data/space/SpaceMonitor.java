@@ -2,6 +2,7 @@ package io.replistore.raft.internal.data.space;
 
 import io.replistore.api.cluster.Alarm;
 import io.replistore.api.error.NoSpaceException;
+import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.internal.Log;
 import io.replistore.core.internal.common.duty.Duty;
@@ -11,8 +12,9 @@ import io.replistore.core.internal.common.threads.Tasks;
 import io.replistore.core.internal.common.time.LogThrottle;
 import io.replistore.core.internal.engine.state.LocalState;
 import io.replistore.raft.internal.common.context.MemberContext;
+import io.replistore.raft.internal.common.notes.Note;
+import io.replistore.raft.internal.common.notes.Notes;
 import io.replistore.raft.internal.data.snapshot.MemberSnapshots;
-import io.replistore.raft.internal.io.disk.SpaceMark;
 import io.replistore.raft.internal.io.disk.SpaceReserve;
 import io.replistore.raft.internal.io.jraft.MemberDisk;
 import java.io.IOException;
@@ -42,12 +44,12 @@ public final class SpaceMonitor implements AutoCloseable {
   private static final long RECLAIM_NANOS_MAX = Duration.ofSeconds(5).toNanos();
 
   private final MemberDisk disk;
+  private final Notes notes;
   private final LocalState state;
   private final MemberContext context;
   private final MemberSnapshots snapshots;
   private final SpaceReclaimer reclaimer;
   private final SpaceReserve reserve;
-  private final SpaceMark shrunk;
   private final SpaceGuard guard;
   private final UsualCapacity capacity;
   private final Supplier<CompletableFuture<?>> compaction;
@@ -61,6 +63,7 @@ public final class SpaceMonitor implements AutoCloseable {
   private final AtomicInteger fruitlessRuns = new AtomicInteger();
   private volatile Space last = Space.unknown(0);
   private volatile long reclaimBeganNanos;
+  private volatile boolean hasShrunk;
   private volatile boolean isLow;
   private volatile boolean wasRejecting;
   private volatile boolean wasFull;
@@ -86,6 +89,7 @@ public final class SpaceMonitor implements AutoCloseable {
       Executor executor) {
     this.context = context;
     this.disk = disk;
+    this.notes = disk.notes();
     this.state = state;
     this.snapshots = snapshots;
     this.reclaimer = reclaimer;
@@ -93,7 +97,7 @@ public final class SpaceMonitor implements AutoCloseable {
     this.compaction = compaction;
     this.executor = executor;
     reserve = new SpaceReserve(context.config().dataDirectory());
-    shrunk = new SpaceMark(context.config().dataDirectory(), SpaceMark.SHRUNK);
+    hasShrunk = notes.read(Note.SHRUNK).isPresent();
     guard = new SpaceGuard(context, state, disk, snapshots, this::checkSoon);
     warnings = new LogThrottle(state.ticker()::nanos, Duration.ofHours(1));
     checking = state.duties().get(DutyKind.SPACE_CHECK);
@@ -166,11 +170,20 @@ public final class SpaceMonitor implements AutoCloseable {
     long used = disk.fileBytes() + reserve.bytes();
     Space found = new Space(free.getAsLong(), used, stateBytes, disk.volumeBytes());
     // A volume that was made smaller on purpose is the usual one after the next start with space.
-    shrunk.record(
-        capacity.hasShrunk(found.volumeBytes()) || (shrunk.isRecorded() && found.isTight()));
-    return shrunk.isRecorded()
-        ? new Space(free.getAsLong(), used, stateBytes, Space.UNLIMITED)
-        : found;
+    recordShrunk(capacity.hasShrunk(found.volumeBytes()) || (hasShrunk && found.isTight()));
+    return hasShrunk ? new Space(free.getAsLong(), used, stateBytes, Space.UNLIMITED) : found;
+  }
+
+  /** After a failure, the next measurement tries again. */
+  private void recordShrunk(boolean holds) {
+    try {
+      if (holds != hasShrunk) {
+        notes.mark(Note.SHRUNK, holds);
+        hasShrunk = holds;
+      }
+    } catch (StorageException e) {
+      log.debug("cannot record the state of the volume", e);
+    }
   }
 
   /** An idle member with ample space measures little. */

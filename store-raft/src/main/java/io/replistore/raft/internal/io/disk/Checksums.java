@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
+import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /** Checksums of files and texts on disk. They are stored beside the content that they protect. */
@@ -43,6 +44,13 @@ public final class Checksums {
   static boolean isSealed(String text) {
     int end = text.lastIndexOf("checksum=");
     return end >= 0 && seal(text.substring(0, end)).equals(text);
+  }
+
+  /** The text that {@link #seal} has turned into {@code sealed}; empty if it is damaged. */
+  static Optional<String> unseal(String sealed) {
+    return isSealed(sealed)
+        ? Optional.of(sealed.substring(0, sealed.lastIndexOf("checksum=")))
+        : Optional.empty();
   }
 
   private static String text(CRC32C crc, long length) {

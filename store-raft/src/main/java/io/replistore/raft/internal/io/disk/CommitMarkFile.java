@@ -8,7 +8,6 @@ import io.replistore.api.internal.Log;
 import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.time.LogThrottle;
 import io.replistore.core.internal.store.storage.DurableFiles;
-import io.replistore.core.internal.store.storage.PrivateFiles;
 import io.replistore.raft.internal.io.jraft.AppliedEntry;
 import io.replistore.raft.internal.io.jraft.CommitMarks;
 import java.io.IOException;
@@ -41,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * therefore count only for the cluster ID and the incarnation that have written them.
  */
 final class CommitMarkFile implements CommitMarks.Storage {
-  static final String NAME = "COMMITTED";
+  static final String PATH = "staging/COMMITTED";
 
   private static final Log log = Slf4jLog.of(CommitMarkFile.class);
 
@@ -53,7 +52,7 @@ final class CommitMarkFile implements CommitMarks.Storage {
   /** With the rounds of the control loop, this bounds what a power failure can take back. */
   private static final long SYNC_NANOS = Duration.ofSeconds(2).toNanos();
 
-  private final Path directory;
+  private final Path root;
   private final Path file;
   private final Supplier<DirectoryIdentity> identity;
   private final LogThrottle warnings = new LogThrottle(System::nanoTime, Duration.ofMinutes(10));
@@ -75,9 +74,9 @@ final class CommitMarkFile implements CommitMarks.Storage {
 
   private volatile boolean isClosed;
 
-  CommitMarkFile(Path directory, Supplier<DirectoryIdentity> identity) {
-    this.directory = directory;
-    this.file = directory.resolve(NAME);
+  CommitMarkFile(Path root, Supplier<DirectoryIdentity> identity) {
+    this.root = root;
+    this.file = root.resolve(PATH);
     this.identity = identity;
   }
 
@@ -139,7 +138,7 @@ final class CommitMarkFile implements CommitMarks.Storage {
     }
     try {
       if (channel == null || !channel.isOpen()) {
-        PrivateFiles.createDirectory(directory);
+        Staging.create(root);
         channel = FileChannel.open(file, CREATE, WRITE);
       }
       byte[] bytes = encode(marks);
@@ -176,8 +175,9 @@ final class CommitMarkFile implements CommitMarks.Storage {
       copy.force(false);
     }
     if (syncs == 0) {
-      DurableFiles.syncDirectory(directory);
-      DurableFiles.syncNameIfPossible(directory);
+      Path staging = root.resolve(Staging.NAME);
+      DurableFiles.syncDirectory(staging);
+      DurableFiles.syncNameIfPossible(staging);
     }
     syncs++;
   }

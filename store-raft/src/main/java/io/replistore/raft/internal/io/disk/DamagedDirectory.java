@@ -14,8 +14,8 @@ import io.replistore.core.internal.store.storage.EtcdMarker;
 import io.replistore.core.internal.store.storage.FileRetries;
 import io.replistore.core.internal.store.storage.PrivateFiles;
 import io.replistore.raft.RaftStoreConfig;
+import io.replistore.raft.internal.common.notes.Note;
 import io.replistore.raft.internal.common.wire.ClusterId;
-import io.replistore.raft.internal.io.jraft.DataMarks;
 import io.replistore.raft.internal.io.jraft.MemberDisk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -52,7 +52,7 @@ public final class DamagedDirectory {
 
   /** What a member keeps beside its content, and a repair leaves in place. */
   private static final List<String> SIDE_DIRECTORIES =
-      List.of(ASIDE, KeptData.NAME, DirectoryReplacement.OLD, "staging");
+      List.of(ASIDE, KeptData.NAME, DirectoryReplacement.OLD, Staging.NAME);
 
   private static final String FIRST_FILES =
       "(IDENTITY|REPAIRS)(\\.tmp)?|(state/)?LOCK(\\.jvm)?|state/db.*|meta/WITNESS|FAILED_START.*|"
@@ -191,10 +191,9 @@ public final class DamagedDirectory {
 
   /** Whether a marker shows that the content of {@code directory} may differ from the cluster's. */
   private static boolean mustKeep(Path directory) {
-    Path meta = directory.resolve("meta");
     return Files.exists(directory.resolve(KEEP))
-        || Files.exists(meta.resolve(Quarantine.DIVERGED.name()))
-        || Files.exists(meta.resolve(DataMarks.Mark.DISPUTED.name()));
+        || Files.exists(directory.resolve(Note.DIVERGED.path()))
+        || Files.exists(directory.resolve(Note.DISPUTED.path()));
   }
 
   /** Release 0.3.0 left a diverged directory in {@link #ASIDE}, which the next repair replaced. */

@@ -19,6 +19,8 @@ import io.replistore.core.internal.store.storage.FileRetries;
 import io.replistore.core.internal.store.storage.PrivateFiles;
 import io.replistore.core.internal.store.storage.rocksdb.NativePaths;
 import io.replistore.raft.internal.common.identity.ClusterIdGuard;
+import io.replistore.raft.internal.common.notes.Note;
+import io.replistore.raft.internal.common.notes.UpgradeNote;
 import io.replistore.raft.internal.common.wire.ClusterId;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,13 +40,13 @@ import java.util.stream.Stream;
  * LOCK       held while open, as is LOCK.jvm
  * FILLING    present while a restore or recovery is incomplete
  * IDENTITY   the cluster and the member, and what the directory must contain; see Identity
- * REPAIRS    when the recent repairs took place; see RepairHistory
+ * REPAIRS    when the recent repairs took place; see Note
  * damaged    what the last repair has replaced; see DamagedDirectory
  * kept       replaced data that the cluster may lack; see KeptData
  * log        Raft's log
- * meta       Raft's term and vote, and the markers of Quarantine and Standing
+ * meta       Raft's term and vote, and some notes
  * snapshot   the last snapshot
- * staging    backups that restoreFrom has prepared; see {@link #adopt}. Also CommitMarkFile, DutyFile, SessionFile, UpgradeFile, SpaceReserve and SpaceMark
+ * staging    backups that restoreFrom has prepared; see {@link #adopt}. Also CommitMarkFile, SpaceReserve and most notes
  * state      the data
  * </pre>
  *
@@ -64,12 +66,12 @@ final class DataDirectory implements AutoCloseable {
   /** The other entries that outlast a start. */
   private static final List<String> OTHER_ENTRIES =
       List.of(
-          "staging",
+          Staging.NAME,
           KeptData.NAME,
           DamagedDirectory.ASIDE,
           DirectoryReplacement.OLD,
           "recovery.tmp",
-          "REPAIRS",
+          Note.REPAIRS.path(),
           DirectoryLock.PROCESSES,
           DirectoryLock.JVM);
 
@@ -78,7 +80,7 @@ final class DataDirectory implements AutoCloseable {
 
   private final Path root;
   private final DirectoryLock lock;
-  private final UpgradeFile upgrade;
+  private final NoteFiles notes;
   private final SnapshotDirectory snapshots;
 
   /**
@@ -96,7 +98,7 @@ final class DataDirectory implements AutoCloseable {
   private DataDirectory(Path root, DirectoryLock lock) {
     this.root = root;
     this.lock = lock;
-    this.upgrade = new UpgradeFile(stagingDirectory());
+    this.notes = new NoteFiles(root);
     this.snapshots = new SnapshotDirectory(snapshotDirectory());
   }
 
@@ -115,11 +117,10 @@ final class DataDirectory implements AutoCloseable {
         directory -> {
           FreeSpace.of(root).ifPresent(new SpaceReserve(root)::releaseIfNeeded);
           directory.identify(cluster, member);
-          Quarantine.check(directory.metaDirectory(), member);
+          Quarantine.check(root, member);
           directory.snapshots.deleteLeftovers();
           directory.finishAdoption();
-          directory.clearStaging();
-          directory.upgrade.load(directory.identity.version());
+          Staging.clear(root, directory.identity.version());
         });
   }
 
@@ -134,8 +135,8 @@ final class DataDirectory implements AutoCloseable {
         root,
         directory -> {
           directory.clearForFilling();
-          directory.upgrade.create();
-          DurableFiles.syncTree(directory.stagingDirectory());
+          directory.markAsNew();
+          DurableFiles.syncTree(root.resolve(Staging.NAME));
           directory.write(new DirectoryIdentity(cluster, member.name(), 0, 0));
         });
   }
@@ -248,37 +249,13 @@ final class DataDirectory implements AutoCloseable {
     }
   }
 
-  Path stagingDirectory() {
-    return root.resolve("staging");
+  NoteFiles notes() {
+    return notes;
   }
 
-  private void clearStaging() throws IOException {
-    List<String> kept =
-        new ArrayList<>(
-            List.of(
-                SpaceReserve.NAME,
-                SpaceMark.SHRUNK,
-                DutyFile.NAME,
-                DutyFile.OVERLAP,
-                DutyFile.CHECK,
-                CommitMarkFile.NAME,
-                SessionFile.NAME));
-    if (identity.version() != ClusterVersion.CURRENT) {
-      kept.add(UpgradeFile.NAME);
-    }
-    if (kept.stream().map(stagingDirectory()::resolve).noneMatch(Files::exists)) {
-      DurableFiles.deleteTree(stagingDirectory());
-      return;
-    }
-    try (Stream<Path> staged = Files.list(stagingDirectory())) {
-      for (Path one : staged.filter(path -> kept.stream().noneMatch(path::endsWith)).toList()) {
-        DurableFiles.deleteTree(one);
-      }
-    }
-  }
-
-  UpgradeFile upgrade() {
-    return upgrade;
+  /** Marks a directory that this release has just created. Not worth a sync at startup. */
+  private void markAsNew() throws IOException {
+    notes.writeUnsynced(Note.UPGRADE, UpgradeNote.NEW);
   }
 
   private synchronized void identify(String cluster, MemberId member) throws IOException {
@@ -289,7 +266,7 @@ final class DataDirectory implements AutoCloseable {
     Optional<DirectoryIdentity> found = read(root);
     if (found.isEmpty()) {
       requireEmpty();
-      upgrade.create();
+      markAsNew();
       write(new DirectoryIdentity(cluster, member.name(), 0, 0));
       return;
     }

@@ -4,23 +4,19 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreException;
-import io.replistore.core.internal.common.duty.DutyStorage;
 import io.replistore.core.internal.store.members.ClusterVersion;
 import io.replistore.core.internal.store.members.Incarnation;
 import io.replistore.core.internal.store.storage.DurableFiles;
-import io.replistore.core.internal.store.storage.FileRetries;
 import io.replistore.core.internal.store.storage.OrderedStorage;
 import io.replistore.core.internal.store.storage.PrivateFiles;
 import io.replistore.core.internal.store.storage.Table;
 import io.replistore.core.internal.store.storage.rocksdb.RocksDbOptions;
 import io.replistore.core.internal.store.storage.rocksdb.RocksDbStorage;
 import io.replistore.raft.RaftStoreConfig;
+import io.replistore.raft.internal.common.notes.Notes;
 import io.replistore.raft.internal.common.wire.ClusterId;
 import io.replistore.raft.internal.io.jraft.CommitMarks;
-import io.replistore.raft.internal.io.jraft.DataMarks;
 import io.replistore.raft.internal.io.jraft.MemberDisk;
-import io.replistore.raft.internal.io.jraft.SessionStorage;
-import io.replistore.raft.internal.io.jraft.UpgradeStorage;
 import io.replistore.raft.shaded.alipay.sofa.jraft.JRaftServiceFactory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,9 +38,6 @@ public final class DirectoryDisk implements MemberDisk {
   private final long rocksDbMemoryBytes;
   private final DirectoryFiles files;
   private final CommitMarkFile commitMarks;
-  private final DutyFile duties;
-  private final DutyFile overlap;
-  private final DutyFile restartGap;
   private final SessionFile sessions;
   private volatile @Nullable RocksDbStorage state;
   private volatile @Nullable LogCheck log;
@@ -52,10 +45,7 @@ public final class DirectoryDisk implements MemberDisk {
   private DirectoryDisk(DataDirectory directory, long rocksDbMemoryBytes) {
     this.directory = directory;
     this.files = new DirectoryFiles(directory);
-    this.commitMarks = new CommitMarkFile(directory.stagingDirectory(), directory::identity);
-    this.overlap = new DutyFile(directory.stagingDirectory(), DutyFile.OVERLAP);
-    this.restartGap = new DutyFile(directory.stagingDirectory(), DutyFile.CHECK);
-    this.duties = new DutyFile(directory.stagingDirectory());
+    this.commitMarks = new CommitMarkFile(directory.root(), directory::identity);
     this.sessions = new SessionFile(directory, LockIdentity::of);
     this.rocksDbMemoryBytes = rocksDbMemoryBytes;
   }
@@ -143,8 +133,7 @@ public final class DirectoryDisk implements MemberDisk {
 
   /** Creates an empty directory for {@link #adopt}. The next open deletes the directory. */
   public Path newStagingDirectory() throws IOException {
-    return PrivateFiles.createUniqueDirectory(
-        PrivateFiles.createDirectory(directory.stagingDirectory()));
+    return PrivateFiles.createUniqueDirectory(Staging.create(directory.root()));
   }
 
   /** Identifies the backup that was restored into {@code restored}. */
@@ -237,9 +226,7 @@ public final class DirectoryDisk implements MemberDisk {
   @Override
   public void abandon() {
     commitMarks.close();
-    duties.close();
-    overlap.close();
-    restartGap.close();
+    directory.notes().close();
     directory.abandon();
   }
 
@@ -376,6 +363,11 @@ public final class DirectoryDisk implements MemberDisk {
   }
 
   @Override
+  public ClusterVersion version() {
+    return directory.identity().version();
+  }
+
+  @Override
   public void recordVersion(ClusterVersion version) {
     directory.recordVersion(version);
   }
@@ -386,48 +378,12 @@ public final class DirectoryDisk implements MemberDisk {
   }
 
   @Override
-  public DutyStorage duties() {
-    return duties;
+  public Notes notes() {
+    return directory.notes();
   }
 
-  @Override
-  public DutyStorage overlap() {
-    return overlap;
-  }
-
-  @Override
-  public DutyStorage restartGap() {
-    return restartGap;
-  }
-
-  @Override
-  public SessionStorage sessions() {
+  public SessionFile sessions() {
     return sessions;
-  }
-
-  @Override
-  public UpgradeStorage upgrade() {
-    return directory.upgrade();
-  }
-
-  @Override
-  public boolean has(DataMarks.Mark mark) {
-    return Files.exists(directory.metaDirectory().resolve(mark.name()));
-  }
-
-  @Override
-  public void set(DataMarks.Mark mark, boolean isSet) {
-    Path file = directory.metaDirectory().resolve(mark.name());
-    try {
-      if (isSet) {
-        Files.write(file, new byte[0]);
-      } else {
-        FileRetries.SYSTEM.delete(file);
-      }
-      DurableFiles.syncDirectory(directory.metaDirectory());
-    } catch (IOException e) {
-      throw new StorageException("cannot update " + file, e);
-    }
   }
 
   @Override
@@ -444,35 +400,9 @@ public final class DirectoryDisk implements MemberDisk {
   }
 
   @Override
-  public void recordDivergence(String reason) {
-    quarantine(Quarantine.DIVERGED, reason);
-  }
-
-  @Override
-  public void recordClone(String reason) {
-    quarantine(Quarantine.CLONED, reason);
-  }
-
-  @Override
-  public void recordReplacement(String reason) {
-    quarantine(Quarantine.REPLACED, reason);
-  }
-
-  private void quarantine(Quarantine marker, String reason) {
-    try {
-      marker.write(directory.metaDirectory(), reason);
-    } catch (IOException e) {
-      throw new StorageException(
-          "cannot write " + directory.metaDirectory().resolve(marker.name()), e);
-    }
-  }
-
-  @Override
   public void close() {
     commitMarks.close();
-    duties.close();
-    overlap.close();
-    restartGap.close();
+    directory.notes().close();
     sessions.close();
     directory.close();
   }

@@ -2,6 +2,7 @@ package io.replistore.raft.internal.io.disk;
 
 import io.replistore.core.internal.store.storage.DurableFiles;
 import io.replistore.core.internal.store.storage.FileRetries;
+import io.replistore.raft.internal.common.notes.Note;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -21,9 +22,9 @@ final class DirectoryReplacement {
   private static final String NEW = "recovery.committed";
   static final String OLD = "before-recovery";
 
-  /** With {@code staging}, because the {@link UpgradeFile} in it describes the content. */
+  /** With {@code staging}, because the {@link Note#UPGRADE} in it describes the content. */
   private static final List<String> REPLACED =
-      Stream.concat(Stream.of("staging"), DataDirectory.CONTENT.stream()).toList();
+      Stream.concat(Stream.of(Staging.NAME), DataDirectory.CONTENT.stream()).toList();
 
   private DirectoryReplacement() {}
 

@@ -6,41 +6,31 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.MemberRemovedException;
-import io.replistore.core.internal.store.storage.DurableFiles;
+import io.replistore.raft.internal.common.notes.Note;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /**
- * A marker file that keeps a directory from being opened although its files are intact. It holds
- * the reason as text. Copies for recovery and backup leave it out.
+ * The notes that keep a directory from being opened although its files are intact. Copies for
+ * recovery and backup leave them out.
  */
-enum Quarantine {
-  /** The cluster has another history. */
-  DIVERGED,
-  /** The directory is a copy of one that is in use. */
-  CLONED,
-  /** A newer incarnation of the member was seen running. */
-  REPLACED;
-
-  void write(Path meta, String reason) throws IOException {
-    DurableFiles.replace(meta.resolve(name()), reason.getBytes(UTF_8));
-  }
+final class Quarantine {
+  private Quarantine() {}
 
   /** Throws the recorded failure, if there is one. */
-  static void check(Path meta, MemberId member) throws IOException {
-    Path cloned = meta.resolve(CLONED.name());
+  static void check(Path root, MemberId member) throws IOException {
+    Path cloned = root.resolve(Note.CLONED.path());
     if (Files.exists(cloned)) {
       // Not a corruption: rejoining with an empty directory would displace the original.
-      throw new InvalidConfigException(
-          "dataDirectory", String.valueOf(meta.getParent()), reasonIn(cloned));
+      throw new InvalidConfigException("dataDirectory", root.toString(), reasonIn(cloned));
     }
-    Path replaced = meta.resolve(REPLACED.name());
+    Path replaced = root.resolve(Note.REPLACED.path());
     if (Files.exists(replaced)) {
       throw new MemberRemovedException(member, reasonIn(replaced));
     }
-    Path diverged = meta.resolve(DIVERGED.name());
+    Path diverged = root.resolve(Note.DIVERGED.path());
     if (Files.exists(diverged)) {
       throw new CorruptionException(reasonIn(diverged));
     }
@@ -51,6 +41,7 @@ enum Quarantine {
   }
 
   static boolean isMarker(Path file) {
-    return Stream.of(values()).anyMatch(marker -> file.endsWith(marker.name()));
+    return Stream.of(Note.CLONED, Note.REPLACED, Note.DIVERGED)
+        .anyMatch(marker -> file.endsWith(marker.path()));
   }
 }

@@ -6,9 +6,8 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.internal.Log;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.internal.common.log.Slf4jLog;
-import io.replistore.core.internal.store.storage.PrivateFiles;
+import io.replistore.raft.internal.common.notes.Note;
 import io.replistore.raft.internal.common.wire.ClusterId;
-import io.replistore.raft.internal.io.jraft.SessionStorage;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Path;
@@ -21,17 +20,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The file {@code staging/SESSIONS}, which older releases delete when they open the directory.
+ * Passes the leases of a crashed process's sessions, with their safety margins, to its successor in
+ * {@link Note#SESSIONS}.
  *
  * <p>A process empties the file before it releases the directory's lock. So if the next holder of
  * the {@linkplain LockIdentity same lock} finds sessions, the kernel has released the lock, and
  * their process has ended. The file is never synced: it proves nothing after a reboot, and the
  * sessions of a torn or missing file expire.
  */
-final class SessionFile implements SessionStorage {
+public final class SessionFile {
   private static final Log log = Slf4jLog.of(SessionFile.class);
-
-  static final String NAME = "SESSIONS";
 
   /** Bounds the cost of a write. Further sessions expire. */
   static final int SESSIONS_MAX = 10_000;
@@ -39,6 +37,7 @@ final class SessionFile implements SessionStorage {
   private static final int BYTES_MAX = 1 << 20;
 
   private final DataDirectory directory;
+  private final Path path;
   private final Identifier identifier;
 
   @GuardedBy("this")
@@ -54,15 +53,19 @@ final class SessionFile implements SessionStorage {
 
   SessionFile(DataDirectory directory, Identifier identifier) {
     this.directory = directory;
+    this.path = directory.root().resolve(Note.SESSIONS.path());
     this.identifier = identifier;
   }
 
-  @Override
+  /**
+   * Returns the sessions of the previous process, if that has certainly ended. Called once.
+   *
+   * @throws IOException if this disk cannot prove the end of a process
+   */
   public synchronized Map<LeaseId, Duration> open() throws IOException {
     LockIdentity identity = identifier.of(directory.root());
-    Path staging = directory.stagingDirectory();
-    PrivateFiles.createDirectory(staging);
-    RandomAccessFile file = new RandomAccessFile(staging.resolve(NAME).toFile(), "rw");
+    Staging.create(directory.root());
+    RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw");
     opened = new Opened(file, identity);
     byte[] content = new byte[(int) Math.min(file.length(), BYTES_MAX)];
     file.readFully(content);
@@ -99,7 +102,7 @@ final class SessionFile implements SessionStorage {
     return identity.lock() + " " + ClusterId.text(directory.identity().clusterId().id());
   }
 
-  @Override
+  /** Replaces all sessions, if the file is open. Blocks, but does not sync. */
   public synchronized void save(Map<LeaseId, Duration> sessions) throws IOException {
     if (opened == null) {
       return;
@@ -123,7 +126,7 @@ final class SessionFile implements SessionStorage {
     try (RandomAccessFile file = opened.file) {
       file.setLength(0);
     } catch (IOException e) {
-      log.warn("cannot empty the list of sessions path={}", directory.stagingDirectory(), e);
+      log.warn("cannot empty the list of sessions path={}", path, e);
     } finally {
       opened = null;
     }

@@ -2,7 +2,6 @@ package io.replistore.raft.internal.io.disk;
 
 import io.replistore.api.internal.Log;
 import io.replistore.core.internal.common.log.Slf4jLog;
-import io.replistore.core.internal.store.storage.PrivateFiles;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -16,18 +15,20 @@ import java.util.SplittableRandom;
  * hand that space to puts.
  */
 public final class SpaceReserve {
-  static final String NAME = "RESERVE";
+  static final String PATH = "staging/RESERVE";
 
   private static final Log log = Slf4jLog.of(SpaceReserve.class);
   private static final int CHUNK_BYTES = 256 << 10;
   private static final long NONE = -1;
 
+  private final Path root;
   private final Path file;
   private volatile long length;
 
   /** Reads the state of the reserve in {@code dataDirectory}. */
   public SpaceReserve(Path dataDirectory) {
-    file = dataDirectory.resolve("staging").resolve(NAME);
+    root = dataDirectory;
+    file = root.resolve(PATH);
     length = Files.isRegularFile(file) ? file.toFile().length() : NONE;
   }
 
@@ -75,8 +76,7 @@ public final class SpaceReserve {
   }
 
   private void write(long chunks) throws IOException {
-    Path staging = file.resolveSibling("");
-    PrivateFiles.createDirectory(staging);
+    Staging.create(root);
     byte[] chunk = new byte[CHUNK_BYTES];
     // Random, because a file system may compress or deduplicate.
     SplittableRandom random = new SplittableRandom();

@@ -1,11 +1,11 @@
 package io.replistore.raft.internal.io.jraft;
 
 import io.replistore.api.error.StoreException;
-import io.replistore.core.internal.common.duty.DutyStorage;
 import io.replistore.core.internal.store.members.ClusterVersion;
 import io.replistore.core.internal.store.storage.OrderedStorage;
 import io.replistore.core.internal.store.storage.Table;
 import io.replistore.raft.internal.common.identity.ClusterIdGuard;
+import io.replistore.raft.internal.common.notes.Notes;
 import io.replistore.raft.shaded.alipay.sofa.jraft.JRaftServiceFactory;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,7 +20,7 @@ import java.util.function.Consumer;
  * data that was not flushed. Methods that write throw {@link
  * io.replistore.api.error.StorageException} if they cannot.
  */
-public interface MemberDisk extends ClusterIdGuard.Storage, DataMarks, AutoCloseable {
+public interface MemberDisk extends ClusterIdGuard.Storage, AutoCloseable {
   /** Opens the data. The caller closes it before this. */
   OrderedStorage openState();
 
@@ -90,6 +90,9 @@ public interface MemberDisk extends ClusterIdGuard.Storage, DataMarks, AutoClose
     recordIncarnation(incarnation);
   }
 
+  /** The oldest version that can open this storage. */
+  ClusterVersion version();
+
   /**
    * Makes releases older than {@code version} reject this storage, if it outlives the process. May
    * block; any thread.
@@ -98,39 +101,7 @@ public interface MemberDisk extends ClusterIdGuard.Storage, DataMarks, AutoClose
 
   CommitMarks.Storage commitMarks();
 
-  default DutyStorage duties() {
-    return DutyStorage.NONE;
-  }
-
-  /** Keeps how long this storage, while empty, was open beside the running member of its name. */
-  default DutyStorage overlap() {
-    return DutyStorage.NONE;
-  }
-
-  /** Keeps when a restart may cause the next corruption check. */
-  default DutyStorage restartGap() {
-    return DutyStorage.NONE;
-  }
-
-  default SessionStorage sessions() {
-    return SessionStorage.NONE;
-  }
-
-  default UpgradeStorage upgrade() {
-    return UpgradeStorage.NONE;
-  }
-
-  /**
-   * Records that the cluster has another history, so that this storage is not opened again, if it
-   * outlives the process. Blocks; any thread.
-   */
-  default void recordDivergence(String reason) {}
-
-  /** Like {@link #recordDivergence}, for a copy of a storage that is in use. */
-  default void recordClone(String reason) {}
-
-  /** Like {@link #recordDivergence}, for a storage whose successor is in use. */
-  default void recordReplacement(String reason) {}
+  Notes notes();
 
   /**
    * Keeps a copy of the state until an operator removes it, if this storage outlives the process.

@@ -1,7 +1,10 @@
 package io.replistore.raft.internal.io.memory;
 
+import io.replistore.core.internal.store.members.ClusterVersion;
 import io.replistore.core.internal.store.storage.OrderedStorage;
 import io.replistore.core.internal.store.storage.memory.InMemoryStorage;
+import io.replistore.raft.internal.common.notes.Note;
+import io.replistore.raft.internal.common.notes.Notes;
 import io.replistore.raft.internal.common.wire.ClusterId;
 import io.replistore.raft.internal.io.jraft.AppliedEntry;
 import io.replistore.raft.internal.io.jraft.CommitMarks;
@@ -13,6 +16,9 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.storage.LogStorage;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.RaftMetaStorage;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 
 /**
@@ -20,10 +26,11 @@ import java.util.concurrent.Future;
  * and the next member that is opened on it finds its data. Snapshots are real files, because
  * members send them to each other as files.
  */
-public final class MemoryDisk implements MemberDisk {
+public final class MemoryDisk implements MemberDisk, Notes {
   private final Path snapshots;
   private final long heapBytes;
   private final SnapshotBackpressure pressure;
+  private final Map<Note, String> notes = new ConcurrentHashMap<>();
   private volatile MemoryLog log = new MemoryLog();
   private volatile MemoryVote vote = new MemoryVote();
   private volatile InMemoryStorage state = new InMemoryStorage();
@@ -86,6 +93,7 @@ public final class MemoryDisk implements MemberDisk {
     clusterId = ClusterId.NONE;
     incarnation = 0;
     marks = List.of();
+    notes.clear();
   }
 
   /** Always 0: after a restart, counting begins again. */
@@ -144,9 +152,35 @@ public final class MemoryDisk implements MemberDisk {
     incarnation = number;
   }
 
+  /** No other release can open this disk. */
+  @Override
+  public ClusterVersion version() {
+    return ClusterVersion.CURRENT;
+  }
+
+  @Override
+  public Notes notes() {
+    return this;
+  }
+
+  @Override
+  public Optional<String> read(Note note) {
+    return Optional.ofNullable(notes.get(note));
+  }
+
+  @Override
+  public void write(Note note, String text) {
+    notes.put(note, text);
+  }
+
+  @Override
+  public void delete(Note note) {
+    notes.remove(note);
+  }
+
   @Override
   public void close() {
-    // Keep everything for the next member.
+    notes.clear(); // Keep everything else for the next member.
   }
 
   private final class Storages extends DefaultJRaftServiceFactory {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.replistore.api.StoreLimits;
 import io.replistore.api.cluster.Alarm;
 import io.replistore.api.cluster.MemberId;
-import io.replistore.core.internal.common.duty.DutyStorage;
 import io.replistore.core.internal.common.threads.Dispatcher;
 import io.replistore.core.internal.common.threads.StateThreads;
 import io.replistore.core.internal.engine.state.LocalState;
@@ -18,12 +17,12 @@ import io.replistore.core.internal.store.storage.memory.InMemoryStorage;
 import io.replistore.raft.internal.common.context.FakeContext;
 import io.replistore.raft.internal.common.context.FakeProcedures;
 import io.replistore.raft.internal.common.context.Members;
+import io.replistore.raft.internal.common.notes.FakeNotes;
 import io.replistore.raft.internal.common.wire.CheckCodec;
 import io.replistore.raft.internal.common.wire.CheckCodec.Legacy;
 import io.replistore.raft.internal.common.wire.CheckCodec.Result;
 import io.replistore.raft.internal.common.wire.CheckCodec.Round;
 import io.replistore.raft.internal.control.health.FakeHealth;
-import io.replistore.raft.internal.io.jraft.DataMarks;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +50,7 @@ class OverdueCheckTest {
           context.ticker,
           new StateThreads(Dispatcher.on(Runnable::run), Runnable::run),
           LeaseListener.NONE);
-  private final Standing standing = new Standing(new DataMarks() {});
+  private final Standing standing = new Standing(new FakeNotes());
   private CorruptionCheck check;
   private long rounds;
 
@@ -68,7 +67,7 @@ class OverdueCheckTest {
             context.with(o -> o.corruptionCheckInterval(interval)),
             state,
             standing,
-            DutyStorage.NONE,
+            new FakeNotes(),
             /* mayLoadFiles= */ true,
             FakeHealth.prober(context.get(), () -> 0).known(),
             new FakeProcedures(context.ticker).get(),

@@ -2,9 +2,9 @@ package io.replistore.raft.internal.control.corruption;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.replistore.core.internal.common.duty.DutyStorage;
 import io.replistore.core.time.ManualTicker;
-import java.io.IOException;
+import io.replistore.raft.internal.common.notes.FakeNotes;
+import io.replistore.raft.internal.common.notes.Note;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,26 +14,10 @@ class RestartGapTest {
   private static final Duration HOUR = Duration.ofHours(1);
 
   private final ManualTicker ticker = new ManualTicker();
-  private String saved = "";
-  private boolean isReadOnly;
+  private final FakeNotes notes = new FakeNotes();
 
   private RestartGap start(Duration interval) {
-    DutyStorage storage =
-        new DutyStorage() {
-          @Override
-          public String load() {
-            return saved;
-          }
-
-          @Override
-          public void save(String text) throws IOException {
-            if (isReadOnly) {
-              throw new IOException("read-only file system");
-            }
-            saved = text;
-          }
-        };
-    return new RestartGap(storage, ticker, interval, Runnable::run);
+    return new RestartGap(notes, ticker, interval, Runnable::run);
   }
 
   @Test
@@ -72,7 +56,7 @@ class RestartGapTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "x\n", "-1 3600000\n", "999999999999999999 3600000\n"})
   void missingMalformedOrInTheFuture_leavesNoGap(String text) {
-    saved = text;
+    notes.write(Note.CHECK, text);
 
     assertThat(start(HOUR).leftAtStart()).isZero();
   }
@@ -80,7 +64,7 @@ class RestartGapTest {
   @Test
   void readOnlyStorage_isFoundByTheProbe() {
     start(HOUR).onVerifiedAfterStart();
-    isReadOnly = true;
+    notes.isUnwritable = true;
     RestartGap gap = start(HOUR);
 
     gap.probe();

@@ -18,6 +18,8 @@ import io.replistore.raft.internal.common.context.FakeContext;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.lifecycle.Lifecycle;
+import io.replistore.raft.internal.common.notes.FakeNotes;
+import io.replistore.raft.internal.common.notes.UpgradeNote;
 import io.replistore.raft.internal.common.peers.Prober;
 import io.replistore.raft.internal.common.wire.ClusterId;
 import io.replistore.raft.internal.common.wire.HealthCodec;
@@ -25,8 +27,6 @@ import io.replistore.raft.internal.common.wire.MessageHeader;
 import io.replistore.raft.internal.common.wire.ReportResponse;
 import io.replistore.raft.internal.common.wire.RpcCodec;
 import io.replistore.raft.internal.control.health.FakeHealth;
-import io.replistore.raft.internal.io.jraft.UpgradeStorage;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -58,16 +58,8 @@ class UpgradeClockTest {
           new Lifecycle(MemberId.of("a"), new ThreadFailures()));
   private final Prober prober = FakeHealth.prober(context, () -> 1);
   private final Duty duty = new Duties("a", context.ticker()).get(DutyKind.UPGRADE_PROGRESS);
-  private boolean isDiskFull;
-  private final UpgradeStorage storage =
-      new UpgradeStorage() {
-        @Override
-        public void save(Duration elapsed) throws IOException {
-          if (isDiskFull) {
-            throw new IOException("no space left");
-          }
-        }
-      };
+  private final FakeNotes notes = new FakeNotes();
+  private final UpgradeNote storage = new UpgradeNote(notes, ClusterVersion.CURRENT);
   private final UpgradeClock clock =
       new UpgradeClock(context, prober.known(), storage, duty, Runnable::run);
 
@@ -121,10 +113,10 @@ class UpgradeClockTest {
 
   @Test
   void onRound_savesKeepFailing_isOverdueUntilOneSucceeds() {
-    isDiskFull = true;
+    notes.isUnwritable = true;
     pass(Duration.ofMinutes(11));
     assertThat(duty.isOverdue()).isTrue();
-    isDiskFull = false;
+    notes.isUnwritable = false;
     pass(Duration.ofMinutes(1));
     assertThat(duty.isOverdue()).isFalse();
   }

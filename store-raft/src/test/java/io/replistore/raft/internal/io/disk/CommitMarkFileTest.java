@@ -43,7 +43,7 @@ class CommitMarkFileTest {
 
   @Test
   void load_anyByteIsDamagedOrMissing_returnsNothing() throws IOException {
-    Path file = directory.resolve(CommitMarkFile.NAME);
+    Path file = directory.resolve(CommitMarkFile.PATH);
     byte[] intact = Files.readAllBytes(file);
     for (int i = 0; i < intact.length; i++) {
       byte[] damaged = intact.clone();
@@ -59,7 +59,7 @@ class CommitMarkFileTest {
   void save_dataDirectoryWasDeleted_doesNotCreateIt() {
     Path deleted = directory.resolve("deleted");
 
-    new CommitMarkFile(deleted.resolve("staging"), () -> OWNER).save(MARKS);
+    new CommitMarkFile(deleted, () -> OWNER).save(MARKS);
 
     assertThat(deleted).doesNotExist();
   }

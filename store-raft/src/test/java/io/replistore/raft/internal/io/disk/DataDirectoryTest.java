@@ -10,6 +10,7 @@ import io.replistore.api.error.DataDirectoryMismatchException;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.UnsupportedFormatException;
 import io.replistore.core.internal.store.members.ClusterVersion;
+import io.replistore.raft.internal.common.notes.UpgradeNote;
 import io.replistore.raft.internal.common.wire.ClusterId;
 import java.io.File;
 import java.io.IOException;
@@ -364,20 +365,24 @@ class DataDirectoryTest {
             InvalidConfigException.class, e -> assertThat(e.option()).isEqualTo("dataDirectory"));
   }
 
+  private static UpgradeNote upgradeOf(DataDirectory directory) {
+    return new UpgradeNote(directory.notes(), directory.identity().version());
+  }
+
   @Test
   void open_upgradeFileIsDamaged_restartsTheRollbackWindow() throws IOException {
     try (DataDirectory directory = open()) {
-      directory.upgrade().save(Duration.ofSeconds(100));
+      upgradeOf(directory).save(Duration.ofSeconds(100));
     }
     try (DataDirectory directory = open()) {
-      assertThat(directory.upgrade().elapsed()).hasSeconds(100);
+      assertThat(upgradeOf(directory).elapsed()).hasSeconds(100);
     }
     Path file = root().resolve("staging/UPGRADE");
     Files.writeString(file, Files.readString(file).replace("=100", "=900"));
 
     try (DataDirectory directory = open()) {
-      assertThat(directory.upgrade().elapsed()).isZero();
-      assertThat(directory.upgrade().isNew()).isFalse();
+      assertThat(upgradeOf(directory).elapsed()).isZero();
+      assertThat(upgradeOf(directory).isNew()).isFalse();
     }
   }
 }

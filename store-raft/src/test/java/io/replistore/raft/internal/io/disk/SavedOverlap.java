@@ -1,7 +1,6 @@
 package io.replistore.raft.internal.io.disk;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import io.replistore.raft.internal.common.notes.Note;
 import java.nio.file.Path;
 import java.time.Duration;
 
@@ -11,10 +10,6 @@ public final class SavedOverlap {
 
   /** Makes a closed data directory look as if its instance had waited for {@code time}. */
   public static void set(Path directory, Duration time) {
-    try {
-      new DutyFile(directory.resolve("staging"), DutyFile.OVERLAP).save(time + "\n");
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    new NoteFiles(directory).write(Note.OVERLAP, time + "\n");
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.lease.LeaseId;
+import io.replistore.raft.internal.common.notes.Note;
 import io.replistore.raft.internal.common.wire.ClusterId;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,7 +35,7 @@ class SessionFileTest {
   @BeforeEach
   void open() {
     directory = DataDirectory.open(root, "c", MemberId.of("a"));
-    path = directory.stagingDirectory().resolve(SessionFile.NAME);
+    path = root.resolve(Note.SESSIONS.path());
   }
 
   @AfterEach
@@ -67,6 +68,15 @@ class SessionFileTest {
     close();
     open();
     assertThat(inheritedBy(NEXT)).isEqualTo(SESSIONS);
+  }
+
+  @Test
+  void save_writesTheBytesThatOtherReleasesRead() throws IOException {
+    directory.record(new ClusterId(3, true));
+    crashWith(Map.of(LeaseId.of(7), Duration.ofMillis(1_500)));
+
+    assertThat(new NoteFiles(root).read(Note.SESSIONS))
+        .contains("lock 0000000000000003\nfirst\n0000000000000007 PT1.5S\n");
   }
 
   @Test
