@@ -151,7 +151,7 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
               disk,
               state,
               snapshots,
-              new SpaceReclaimer(config, disk, state, requests, requests, snapshots),
+              new SpaceReclaimer(config, disk.volume(), state, requests, requests, snapshots),
               base.capacity(),
               base.compaction(),
               threads.space());

@@ -175,7 +175,7 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
   }
 
   private long progress() {
-    return state.machine().appliedIndex() + disk.fileBytes();
+    return state.machine().appliedIndex() + disk.volume().fileBytes();
   }
 
   private RaftThreads newRaftThreads() {
@@ -262,7 +262,7 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
             state,
             replication,
             config.autoCompaction(),
-            disk.heapBytes(),
+            disk.volume().heapBytes(),
             () -> assembly().isLeading(),
             config.requestTimeout());
     closer.add(writes::close);
@@ -347,7 +347,7 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
   @Override
   public boolean isDiskTight() {
     // A state on the heap has no room for a second copy.
-    return disk.heapBytes() > 0 || assembly().space().isTight();
+    return disk.volume().heapBytes() > 0 || assembly().space().isTight();
   }
 
   @Override

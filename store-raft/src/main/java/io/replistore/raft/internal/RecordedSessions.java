@@ -72,7 +72,7 @@ final class RecordedSessions implements SessionJournal {
   }
 
   private Map<LeaseId, Duration> open(MemberDisk next) {
-    SessionFile found = next instanceof DirectoryDisk directory ? directory.sessions() : null;
+    SessionFile found = DirectoryDisk.of(next).map(DirectoryDisk::sessions).orElse(null);
     file = found;
     try {
       return found == null ? Map.of() : found.open();

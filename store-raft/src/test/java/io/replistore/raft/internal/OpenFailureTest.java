@@ -6,8 +6,10 @@ import static org.awaitility.Awaitility.await;
 import io.replistore.core.internal.recipes.Proxies;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.common.context.PauseGate;
+import io.replistore.raft.internal.common.notes.Notes;
 import io.replistore.raft.internal.io.MemberEnvironment;
 import io.replistore.raft.internal.io.jraft.MemberDisk;
+import io.replistore.raft.internal.io.jraft.Volume;
 import io.replistore.raft.internal.io.memory.MemoryDisk;
 import io.replistore.raft.internal.io.transport.Network;
 import io.replistore.raft.internal.io.transport.NetworkPort;
@@ -31,6 +33,8 @@ class OpenFailureTest {
   private static final List<Class<?>> PARTS =
       List.of(
           MemberDisk.class,
+          Volume.class,
+          Notes.class,
           JRaftServiceFactory.class,
           LogStorage.class,
           RaftMetaStorage.class,
@@ -91,7 +95,8 @@ class OpenFailureTest {
           }
           Object response = Proxies.call(target, method, args);
           return PARTS.stream()
-              .filter(part -> part.isInstance(response))
+              .filter(part ->
+                  part.isInstance(response) && method.getReturnType().isAssignableFrom(part))
               .findFirst()
               .<Object>map(part -> watched(part, response))
               .orElse(response);

@@ -41,7 +41,7 @@ public final class StoreHooks {
   }
 
   /** A member must count the same files as its volume. */
-  @Hook(value = AFTER, type = "io.replistore.raft.internal.io.disk.DirectoryDisk")
+  @Hook(value = AFTER, type = "io.replistore.raft.internal.io.disk.DirectoryVolume")
   public static long fileBytes(long realBytes) {
     Volume volume = volume();
     return volume == null ? realBytes : volume.dataBytes();

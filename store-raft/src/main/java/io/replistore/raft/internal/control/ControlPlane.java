@@ -121,7 +121,7 @@ public final class ControlPlane implements ControlLoop.Round {
         new HealthService(context, state, requests, node, prober, space, replication, membership);
     directory = new DirectoryWatch(context, base.disk(), state, health.stalls());
     boolean mayLoadFiles =
-        base.disk().logBytes() > 0
+        base.disk().volume().logBytes() > 0
             || base.disk().newestSnapshotIndex() > 0
             || context.config().restoreFrom().isPresent();
     corruptionCheck =

@@ -14,7 +14,7 @@ import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.lifecycle.Lifecycle;
 import io.replistore.raft.internal.common.peers.KnownPeers;
 import io.replistore.raft.internal.control.loop.MemberBase;
-import io.replistore.raft.internal.io.jraft.MemberDisk;
+import io.replistore.raft.internal.io.jraft.RaftStorage;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 
@@ -32,7 +32,7 @@ public final class MemberStart {
   private final Members members;
   private final Lifecycle lifecycle;
   private final LeaderTracker leadership;
-  private final MemberDisk disk;
+  private final RaftStorage disk;
   private final LocalState state;
   private final NodeLauncher launcher;
   private final BootstrapSettings settings;

@@ -19,7 +19,7 @@ import io.replistore.raft.internal.common.peers.Peer;
 import io.replistore.raft.internal.common.peers.PeerState;
 import io.replistore.raft.internal.common.peers.Prober;
 import io.replistore.raft.internal.io.MemberEnvironment;
-import io.replistore.raft.internal.io.jraft.MemberDisk;
+import io.replistore.raft.internal.io.jraft.RaftStorage;
 import io.replistore.raft.internal.io.rpc.RpcCalls;
 import io.replistore.raft.internal.io.transport.LocalMember;
 import io.replistore.raft.internal.io.transport.RemoteMember;
@@ -68,7 +68,7 @@ record Survey(Trigger trigger, Map<MemberId, Finding> findings, Optional<String>
 
   /** Takes the survey for a member that is not running, on its port. */
   static Survey takeOffline(
-      RaftStoreConfig config, DirectorySummary left, MemberDisk disk, Trigger trigger) {
+      RaftStoreConfig config, DirectorySummary left, RaftStorage disk, Trigger trigger) {
     Map<MemberId, String> addresses =
         left.members().stream().collect(Collectors.toMap(Member::id, Member::address));
     addresses.putIfAbsent(left.member(), config.selfAddress());

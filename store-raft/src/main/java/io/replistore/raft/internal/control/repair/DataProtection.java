@@ -5,6 +5,7 @@ import io.replistore.core.internal.store.codec.StoreMeta;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.control.corruption.Standing;
 import io.replistore.raft.internal.control.loop.MemberBase;
+import io.replistore.raft.internal.io.disk.DirectoryDisk;
 import io.replistore.raft.internal.io.jraft.MemberDisk;
 import java.util.Optional;
 
@@ -46,7 +47,8 @@ public final class DataProtection implements AutoCloseable {
   public void beforeSnapshotLoad(long index) {
     long revision = state.store().revision();
     if (standing.mayBeBestCopy() && revision > StoreMeta.EMPTY.revision()) {
-      disk.keepState(state.machine()::saveSnapshot, revision);
+      DirectoryDisk.of(disk)
+          .ifPresent(files -> files.keepState(state.machine()::saveSnapshot, revision));
       kept.refresh();
     }
     // A backup that this member has restored itself is not a copy of another member.

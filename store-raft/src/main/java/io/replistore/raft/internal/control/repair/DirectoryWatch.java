@@ -14,6 +14,7 @@ import io.replistore.raft.internal.common.context.MemberClock;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.lifecycle.Lifecycle;
 import io.replistore.raft.internal.control.health.StallDetector;
+import io.replistore.raft.internal.io.disk.DirectoryDisk;
 import io.replistore.raft.internal.io.disk.KeptData;
 import io.replistore.raft.internal.io.jraft.MemberDisk;
 import java.io.IOException;
@@ -41,7 +42,10 @@ public final class DirectoryWatch implements AutoCloseable {
 
   private final RaftStoreConfig config;
   private final Lifecycle lifecycle;
-  private final MemberDisk disk;
+
+  /** Empty on the heap, where nothing can disappear. */
+  private final Optional<DirectoryDisk> directory;
+
   private final LocalState state;
   private final StallDetector stalls;
   private final ReentrantLock lock = new ReentrantLock();
@@ -56,7 +60,7 @@ public final class DirectoryWatch implements AutoCloseable {
       MemberContext context, MemberDisk disk, LocalState state, StallDetector stalls) {
     this.config = context.config();
     this.lifecycle = context.lifecycle();
-    this.disk = disk;
+    this.directory = DirectoryDisk.of(disk);
     this.state = state;
     this.stalls = stalls;
   }
@@ -100,7 +104,7 @@ public final class DirectoryWatch implements AutoCloseable {
 
   /** Looks twice, because a listing can miss a file while it is being replaced. */
   private Optional<Path> missingFile() {
-    return disk.missingFile().flatMap(first -> disk.missingFile());
+    return directory.flatMap(disk -> disk.missingFile().flatMap(_ -> disk.missingFile()));
   }
 
   private static StorageException lossOf(Path missing, String rescue) {
@@ -120,13 +124,13 @@ public final class DirectoryWatch implements AutoCloseable {
       isEnded = true;
       onLost(missing.get());
     } else if (stalls.isInstallingSnapshot()) {
-      disk.probe();
+      directory.ifPresent(DirectoryDisk::probe);
     }
   }
 
   @GuardedBy("lock")
   private void onLost(Path missing) {
-    disk.abandon();
+    directory.orElseThrow().abandon();
     long revision = state.store().revision();
     Path entry = new KeptData(config.dataDirectory()).next(revision);
     Path file = entry.resolve(BACKUP);
@@ -162,7 +166,7 @@ public final class DirectoryWatch implements AutoCloseable {
   }
 
   private void save(Path missing, Path entry) throws IOException {
-    disk.recreate();
+    directory.orElseThrow().recreate();
     // After an unmount, this is another file system, which other programs need too.
     long needed = 2 * state.storageBytes().orElse(0);
     long usable = config.dataDirectory().toFile().getUsableSpace();

@@ -8,6 +8,7 @@ import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.io.jraft.MemberDisk;
 import io.replistore.raft.internal.io.jraft.NodeProgress;
+import io.replistore.raft.internal.io.jraft.Volume;
 import io.replistore.raft.internal.io.jraft.node.JRaftNode;
 import io.replistore.raft.shaded.alipay.sofa.jraft.Status;
 import java.io.IOException;
@@ -78,7 +79,7 @@ public final class MemberSnapshots {
    * @param skipped how many entries since the last snapshot the data already holds
    */
   public void onLoaded(NodeProgress progress, long skipped) {
-    long logBytes = disk.logBytes();
+    long logBytes = disk.volume().logBytes();
     // These entries were not read, so their size is estimated from that of the whole log.
     count(skipped, (long) ((double) skipped / Math.max(1, progress.logEntries()) * logBytes));
     if (logBytes / LOG_SNAPSHOTS_MAX > config.snapshotLogBytes()) {
@@ -88,12 +89,12 @@ public final class MemberSnapshots {
 
   /** The approximate size of the log in bytes. */
   public long logBytes() {
-    return disk.logBytes();
+    return disk.volume().logBytes();
   }
 
-  /** See {@link MemberDisk#unfinishedSnapshotBytes}. */
+  /** See {@link Volume#unfinishedSnapshotBytes}. */
   public long unfinishedBytes() {
-    return disk.unfinishedSnapshotBytes();
+    return disk.volume().unfinishedSnapshotBytes();
   }
 
   /** See {@link NodeProgress#pendingBytes}. */
@@ -113,7 +114,7 @@ public final class MemberSnapshots {
   /** Takes a snapshot after at most {@code bytes} of entries, if that is less than configured. */
   public void limitLog(long bytes) {
     policy.setBytesMax(Math.min(bytes, config.snapshotLogBytes()));
-    disk.limitLogFiles(bytes / 4);
+    disk.volume().limitLogFiles(bytes / 4);
   }
 
   /** See {@link SnapshotPolicy#startEarly}. Blocks, but does not wait for the snapshot. */
@@ -161,7 +162,7 @@ public final class MemberSnapshots {
     if (running == null) {
       policy.onFinished();
     } else {
-      disk.onSnapshot(policy.whenFinished());
+      disk.volume().onSnapshot(policy.whenFinished());
       flushAhead();
       running.node().snapshot(this::onTaken);
     }

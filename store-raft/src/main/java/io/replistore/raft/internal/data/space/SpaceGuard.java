@@ -13,7 +13,7 @@ import io.replistore.raft.internal.common.context.NotLeaderSignal;
 import io.replistore.raft.internal.common.context.WriteObstacle;
 import io.replistore.raft.internal.common.wire.SpaceReport;
 import io.replistore.raft.internal.data.snapshot.MemberSnapshots;
-import io.replistore.raft.internal.io.jraft.MemberDisk;
+import io.replistore.raft.internal.io.jraft.Volume;
 import java.util.Optional;
 
 /**
@@ -25,7 +25,7 @@ public final class SpaceGuard {
 
   private final MemberContext context;
   private final LocalState state;
-  private final MemberDisk disk;
+  private final Volume volume;
   private final MemberSnapshots snapshots;
   private final Runnable measure;
   private final SpaceExchange exchange;
@@ -38,13 +38,13 @@ public final class SpaceGuard {
   SpaceGuard(
       MemberContext context,
       LocalState state,
-      MemberDisk disk,
+      Volume volume,
       MemberSnapshots snapshots,
       Runnable measure) {
     this.measure = measure;
     this.context = context;
     this.state = state;
-    this.disk = disk;
+    this.volume = volume;
     this.snapshots = snapshots;
     allowance = new EntryAllowance(snapshots::pendingLogBytes, snapshots::whenFinished);
     exchange = new SpaceExchange(context, this::reportFor, allowance::renew);
@@ -81,7 +81,7 @@ public final class SpaceGuard {
   /** Whether this member applies nothing until it has installed a snapshot. */
   boolean awaitsSnapshot() {
     return snapshots.isInstalling()
-        || disk.isSnapshotTooLarge()
+        || volume.isSnapshotTooLarge()
         || (hasRejectedEntries && plan.needsSnapshot(missedLog(plan)));
   }
 

@@ -17,6 +17,7 @@ import io.replistore.raft.internal.common.notes.Notes;
 import io.replistore.raft.internal.data.snapshot.MemberSnapshots;
 import io.replistore.raft.internal.io.disk.SpaceReserve;
 import io.replistore.raft.internal.io.jraft.MemberDisk;
+import io.replistore.raft.internal.io.jraft.Volume;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
@@ -43,7 +44,7 @@ public final class SpaceMonitor implements AutoCloseable {
   /** The default request timeout. */
   private static final long RECLAIM_NANOS_MAX = Duration.ofSeconds(5).toNanos();
 
-  private final MemberDisk disk;
+  private final Volume volume;
   private final Notes notes;
   private final LocalState state;
   private final MemberContext context;
@@ -88,7 +89,7 @@ public final class SpaceMonitor implements AutoCloseable {
       Supplier<CompletableFuture<?>> compaction,
       Executor executor) {
     this.context = context;
-    this.disk = disk;
+    this.volume = disk.volume();
     this.notes = disk.notes();
     this.state = state;
     this.snapshots = snapshots;
@@ -98,7 +99,7 @@ public final class SpaceMonitor implements AutoCloseable {
     this.executor = executor;
     reserve = new SpaceReserve(context.config().dataDirectory());
     hasShrunk = notes.read(Note.SHRUNK).isPresent();
-    guard = new SpaceGuard(context, state, disk, snapshots, this::checkSoon);
+    guard = new SpaceGuard(context, state, volume, snapshots, this::checkSoon);
     warnings = new LogThrottle(state.ticker()::nanos, Duration.ofHours(1));
     checking = state.duties().get(DutyKind.SPACE_CHECK);
     reclaiming = state.duties().get(DutyKind.SPACE_RECLAIM);
@@ -129,7 +130,7 @@ public final class SpaceMonitor implements AutoCloseable {
   /** Measures before the Raft node starts, because entries can arrive before the first check. */
   public void start() {
     try {
-      var _ = capacity.hasShrunk(disk.volumeBytes());
+      var _ = capacity.hasShrunk(volume.volumeBytes());
       last = measureSpace();
       var _ = plan(last);
     } catch (StoreException e) {
@@ -158,7 +159,7 @@ public final class SpaceMonitor implements AutoCloseable {
   }
 
   private Space measureSpace() {
-    OptionalLong free = disk.freeBytes();
+    OptionalLong free = volume.freeBytes();
     long stateBytes = state.storageBytes().orElse(0);
     if (free.isEmpty()) {
       return Space.unknown(stateBytes);
@@ -167,8 +168,8 @@ public final class SpaceMonitor implements AutoCloseable {
     if (isAmple) {
       return new Space(free.getAsLong(), stateBytes, stateBytes, Space.UNLIMITED);
     }
-    long used = disk.fileBytes() + reserve.bytes();
-    Space found = new Space(free.getAsLong(), used, stateBytes, disk.volumeBytes());
+    long used = volume.fileBytes() + reserve.bytes();
+    Space found = new Space(free.getAsLong(), used, stateBytes, volume.volumeBytes());
     // A volume that was made smaller on purpose is the usual one after the next start with space.
     recordShrunk(capacity.hasShrunk(found.volumeBytes()) || (hasShrunk && found.isTight()));
     return hasShrunk ? new Space(free.getAsLong(), used, stateBytes, Space.UNLIMITED) : found;
@@ -200,10 +201,10 @@ public final class SpaceMonitor implements AutoCloseable {
         reclaimer.measureState(space.mayBeTightWithKeys()),
         new Measurement.Snapshots(
             context.config().snapshotLogBytes(),
-            isShort ? disk.logBytes() : 0,
-            isShort ? disk.obsoleteBytes() : 0,
+            isShort ? volume.logBytes() : 0,
+            isShort ? volume.obsoleteBytes() : 0,
             guard.awaitsSnapshot(),
-            disk.isSnapshotTooLarge()),
+            volume.isSnapshotTooLarge()),
         new Measurement.Reclaims(
             isRunning,
             isRunning && state.ticker().nanos() - reclaimBeganNanos > RECLAIM_NANOS_MAX,
@@ -224,7 +225,7 @@ public final class SpaceMonitor implements AutoCloseable {
 
   private void execute(SpacePlan plan) {
     guard.exchangeReports();
-    disk.limitMerges(plan.backgroundMergeBytesMax());
+    volume.limitMerges(plan.backgroundMergeBytesMax());
     switch (plan.action()) {
       case WAIT -> reclaiming.onDue();
       case NONE -> {
@@ -376,7 +377,7 @@ public final class SpaceMonitor implements AutoCloseable {
     if (freeBytes().isPresent() && (isLow || reserve.isReleased())) {
       alarms.put(Alarm.LOW_DISK_SPACE, "disk space is low: " + describe(last));
     }
-    disk.snapshotRejection().ifPresent(reason -> alarms.put(Alarm.LOW_DISK_SPACE, reason));
+    volume.snapshotRejection().ifPresent(reason -> alarms.put(Alarm.LOW_DISK_SPACE, reason));
     return alarms;
   }
 

@@ -13,7 +13,7 @@ import io.replistore.core.internal.store.storage.Table;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.common.context.MemberClock;
 import io.replistore.raft.internal.data.snapshot.MemberSnapshots;
-import io.replistore.raft.internal.io.jraft.MemberDisk;
+import io.replistore.raft.internal.io.jraft.Volume;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -36,7 +36,7 @@ public final class SpaceReclaimer {
   private static final Duration SNAPSHOT_INTERVAL = Duration.ofSeconds(10);
 
   private final RaftStoreConfig config;
-  private final MemberDisk disk;
+  private final Volume volume;
   private final LocalState state;
   private final Proposer proposer;
   private final ReadBarrier barrier;
@@ -56,13 +56,13 @@ public final class SpaceReclaimer {
 
   public SpaceReclaimer(
       RaftStoreConfig config,
-      MemberDisk disk,
+      Volume volume,
       LocalState state,
       Proposer proposer,
       ReadBarrier barrier,
       MemberSnapshots snapshots) {
     this.config = config;
-    this.disk = disk;
+    this.volume = volume;
     this.state = state;
     this.proposer = proposer;
     this.barrier = barrier;
@@ -78,14 +78,14 @@ public final class SpaceReclaimer {
   Measurement.State measureState(boolean withTables) {
     Map<Table, Long> tables = new EnumMap<>(Table.class);
     if (withTables) {
-      Stream.of(Table.values()).forEach(table -> tables.put(table, disk.tableBytes(table)));
+      Stream.of(Table.values()).forEach(table -> tables.put(table, volume.tableBytes(table)));
     }
     StoreMeta meta = state.store().meta();
     return new Measurement.State(
         meta.size(),
         meta.compactRevision(),
         tables,
-        withTables ? disk.keyBytes(Table.INDEX) : 0,
+        withTables ? volume.keyBytes(Table.INDEX) : 0,
         state.store().pinnedBytes(),
         state.reclaimsHistory());
   }
@@ -168,7 +168,7 @@ public final class SpaceReclaimer {
 
   private boolean snapshotPreventsMerge(Table table, StoreSize removed, Space space) {
     return !canMerge(table, removed, space)
-        && canMerge(table, removed, space.without(disk.obsoleteBytes()));
+        && canMerge(table, removed, space.without(volume.obsoleteBytes()));
   }
 
   private boolean canMerge(Table table, StoreSize removed, Space space) {
@@ -180,11 +180,11 @@ public final class SpaceReclaimer {
   }
 
   private boolean isSnapshotUseful(Space space) {
-    long obsolete = disk.obsoleteBytes();
+    long obsolete = volume.obsoleteBytes();
     long missing = space.reclaimGainMin() - obsolete;
     return missing < 0
         || (!space.fitsReserve() && space.without(obsolete).fitsReserve())
-        || disk.logEntriesExceed(missing);
+        || volume.logEntriesExceed(missing);
   }
 
   /**

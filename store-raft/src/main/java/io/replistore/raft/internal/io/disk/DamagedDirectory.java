@@ -16,7 +16,7 @@ import io.replistore.core.internal.store.storage.PrivateFiles;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.common.notes.Note;
 import io.replistore.raft.internal.common.wire.ClusterId;
-import io.replistore.raft.internal.io.jraft.MemberDisk;
+import io.replistore.raft.internal.io.jraft.RaftStorage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -105,7 +105,7 @@ public final class DamagedDirectory {
    * the member follows no other cluster. If they are lost, it appears as a new incarnation: as the
    * first one without entries, it would count towards a bootstrap.
    */
-  public void identify(MemberDisk standIn) {
+  public void identify(RaftStorage standIn) {
     Optional<DirectoryIdentity> known = readIdentity();
     standIn.record(known.map(DirectoryIdentity::clusterId).orElse(ClusterId.NONE));
     standIn.recordIncarnation(
@@ -220,7 +220,7 @@ public final class DamagedDirectory {
     if (!Files.exists(part)) {
       return;
     }
-    if (Files.isDirectory(part) && DirectoryFiles.isOnAnotherDisk(part, root)) {
+    if (Files.isDirectory(part) && DirectoryVolume.isOnAnotherDisk(part, root)) {
       // The new copy must be on that disk too.
       moveContent(part, to, mustKeep);
       DurableFiles.syncDirectory(part);

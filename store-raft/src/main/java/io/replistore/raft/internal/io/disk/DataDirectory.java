@@ -474,19 +474,6 @@ final class DataDirectory implements AutoCloseable {
     return Files.exists(metaDirectory().resolve(VoteFile.NAME));
   }
 
-  long unfinishedSnapshotBytes() {
-    return snapshots.unfinishedBytes();
-  }
-
-  /** The approximate size of the log files, which may change at any time. */
-  long logBytes() {
-    try (Stream<Path> files = Files.list(logDirectory())) {
-      return files.mapToLong(path -> path.toFile().length()).sum();
-    } catch (IOException e) {
-      return 0;
-    }
-  }
-
   /** The last index in the newest snapshot, 0 without one. */
   long newestSnapshotIndex() {
     return snapshots.newestIndex();

@@ -9,7 +9,6 @@ import io.replistore.core.internal.store.members.Incarnation;
 import io.replistore.core.internal.store.storage.DurableFiles;
 import io.replistore.core.internal.store.storage.OrderedStorage;
 import io.replistore.core.internal.store.storage.PrivateFiles;
-import io.replistore.core.internal.store.storage.Table;
 import io.replistore.core.internal.store.storage.rocksdb.RocksDbOptions;
 import io.replistore.core.internal.store.storage.rocksdb.RocksDbStorage;
 import io.replistore.raft.RaftStoreConfig;
@@ -17,15 +16,13 @@ import io.replistore.raft.internal.common.notes.Notes;
 import io.replistore.raft.internal.common.wire.ClusterId;
 import io.replistore.raft.internal.io.jraft.CommitMarks;
 import io.replistore.raft.internal.io.jraft.MemberDisk;
+import io.replistore.raft.internal.io.jraft.Volume;
 import io.replistore.raft.shaded.alipay.sofa.jraft.JRaftServiceFactory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /** A file system directory with two RocksDB databases, one for the state and one for the log. */
 public final class DirectoryDisk implements MemberDisk {
@@ -37,14 +34,16 @@ public final class DirectoryDisk implements MemberDisk {
   private final DataDirectory directory;
   private final long rocksDbMemoryBytes;
   private final DirectoryFiles files;
+  private final Volume volume;
   private final CommitMarkFile commitMarks;
   private final SessionFile sessions;
-  private volatile @Nullable RocksDbStorage state;
-  private volatile @Nullable LogCheck log;
+  private volatile Optional<RocksDbStorage> state = Optional.empty();
+  private volatile Optional<LogCheck> log = Optional.empty();
 
   private DirectoryDisk(DataDirectory directory, long rocksDbMemoryBytes) {
     this.directory = directory;
     this.files = new DirectoryFiles(directory);
+    this.volume = new DirectoryVolume(directory, () -> state, () -> log);
     this.commitMarks = new CommitMarkFile(directory.root(), directory::identity);
     this.sessions = new SessionFile(directory, LockIdentity::of);
     this.rocksDbMemoryBytes = rocksDbMemoryBytes;
@@ -61,6 +60,11 @@ public final class DirectoryDisk implements MemberDisk {
       throw new StorageException("cannot move the files of an earlier repair to kept", e);
     }
     return new DirectoryDisk(directory, config.rocksDbMemoryBytes());
+  }
+
+  /** The directory behind {@code disk}; empty if the disk is on the heap. */
+  public static Optional<DirectoryDisk> of(MemberDisk disk) {
+    return disk instanceof DirectoryDisk directory ? Optional.of(directory) : Optional.empty();
   }
 
   /**
@@ -188,8 +192,8 @@ public final class DirectoryDisk implements MemberDisk {
                 writeBuffer,
                 RocksDbOptions.DEFAULT.maxBackgroundJobs(),
                 RocksDbOptions.DEFAULT.maxOpenFiles(),
-                freeBytes().orElse(SMALL_VOLUME_BYTES) < SMALL_VOLUME_BYTES));
-    state = opened;
+                volume.freeBytes().orElse(SMALL_VOLUME_BYTES) < SMALL_VOLUME_BYTES));
+    state = Optional.of(opened);
     return opened;
   }
 
@@ -206,118 +210,46 @@ public final class DirectoryDisk implements MemberDisk {
       boolean isOnlyVoter, long appliedIndex, LogListener listener) {
     LogOptions.register();
     LogCheck created = new LogCheck(directory, isOnlyVoter, appliedIndex, listener);
-    log = created;
+    log = Optional.of(created);
     return created;
   }
 
-  @Override
+  /**
+   * A file or directory that the next start needs, and that was deleted or replaced since this
+   * storage was opened. Blocks; one thread at a time.
+   */
   public Optional<Path> missingFile() {
     return files
         .findMissing()
-        .or(() -> Optional.ofNullable(log).flatMap(LogCheck::missingFile))
-        .or(() -> Optional.ofNullable(state).flatMap(RocksDbStorage::missingFile));
+        .or(() -> log.flatMap(LogCheck::missingFile))
+        .or(() -> state.flatMap(RocksDbStorage::missingFile));
   }
 
-  @Override
+  /** Returns once the disk has responded to a sync, successfully or not. */
   public void probe() {
     files.probe();
   }
 
-  @Override
+  /** Stops recording progress, because the path may now lead to another directory. */
   public void abandon() {
     commitMarks.close();
     directory.notes().close();
     directory.abandon();
   }
 
-  @Override
+  /** Makes an abandoned directory exist and look used, so that it never leads to a bootstrap. */
   public void recreate() throws IOException {
     files.recreate();
   }
 
   @Override
-  public OptionalLong freeBytes() {
-    return files.freeBytes();
-  }
-
-  @Override
-  public long volumeBytes() {
-    return FreeSpace.sizeOf(directory.root()).orElse(Long.MAX_VALUE);
-  }
-
-  @Override
-  public long tableBytes(Table table) {
-    RocksDbStorage opened = state;
-    return opened == null ? 0 : opened.fileBytes(table);
-  }
-
-  @Override
-  public long keyBytes(Table table) {
-    RocksDbStorage opened = state;
-    return opened == null ? 0 : opened.keyBytes(table);
-  }
-
-  @Override
-  public long obsoleteBytes() {
-    return files.obsoleteBytes();
-  }
-
-  @Override
-  public boolean logEntriesExceed(long bytes) {
-    return Optional.ofNullable(log).filter(opened -> opened.entriesExceed(bytes)).isPresent();
-  }
-
-  /**
-   * A merge may rewrite its whole table, while the snapshot keeps the old files. Revisions need
-   * merges least.
-   */
-  @Override
-  public void limitMerges(long bytes) {
-    RocksDbStorage opened = state;
-    if (opened == null) {
-      return;
-    }
-    long left = bytes;
-    for (Table table : List.of(Table.META, Table.LEASES, Table.INDEX, Table.REVISIONS)) {
-      long needed = bytes == Long.MAX_VALUE ? 0 : opened.fileBytes(table);
-      opened.pauseMerges(table, needed > left);
-      left -= needed > left ? 0 : needed;
-    }
-  }
-
-  @Override
-  public void limitLogFiles(long bytes) {
-    Optional.ofNullable(log).ifPresent(opened -> opened.limitFiles(bytes));
-  }
-
-  @Override
-  public Optional<String> snapshotRejection() {
-    return Optional.ofNullable(log).flatMap(opened -> opened.admission().rejection());
-  }
-
-  @Override
-  public boolean isSnapshotTooLarge() {
-    return Optional.ofNullable(log).filter(opened -> opened.admission().isTooLarge()).isPresent();
-  }
-
-  @Override
-  public long fileBytes() {
-    return files.bytes();
+  public Volume volume() {
+    return volume;
   }
 
   @Override
   public long newestSnapshotIndex() {
     return directory.newestSnapshotIndex();
-  }
-
-  @Override
-  public long logBytes() {
-    return directory.logBytes();
-  }
-
-  @Override
-  public long unfinishedSnapshotBytes() {
-    return directory.unfinishedSnapshotBytes();
   }
 
   @Override
@@ -386,7 +318,11 @@ public final class DirectoryDisk implements MemberDisk {
     return sessions;
   }
 
-  @Override
+  /**
+   * Keeps a copy of the state until an operator removes it.
+   *
+   * @param checkpoint writes the state into a new directory
+   */
   public void keepState(Consumer<Path> checkpoint, long revision) {
     try {
       Path copy = newStagingDirectory();

@@ -5,7 +5,7 @@ import io.replistore.api.error.DataLostException;
 import io.replistore.core.internal.store.storage.rocksdb.NativePaths;
 import io.replistore.core.internal.store.storage.rocksdb.RocksDbFailures;
 import io.replistore.raft.internal.common.identity.ClusterIdGuard;
-import io.replistore.raft.internal.io.jraft.MemberDisk;
+import io.replistore.raft.internal.io.jraft.RaftStorage;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.DefaultJRaftServiceFactory;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogEntry;
 import io.replistore.raft.shaded.alipay.sofa.jraft.option.LogStorageOptions;
@@ -31,7 +31,7 @@ final class LogCheck extends DefaultJRaftServiceFactory {
   private final boolean isOnlyVoter;
   private final long appliedIndex;
   private final SnapshotAdmission admission;
-  private final MemberDisk.LogListener listener;
+  private final RaftStorage.LogListener listener;
 
   /** The term of the last entry, once the log is open. */
   private long logTerm;
@@ -49,7 +49,7 @@ final class LogCheck extends DefaultJRaftServiceFactory {
       DataDirectory directory,
       boolean isOnlyVoter,
       long appliedIndex,
-      MemberDisk.LogListener listener) {
+      RaftStorage.LogListener listener) {
     this.directory = directory;
     this.isOnlyVoter = isOnlyVoter;
     this.appliedIndex = appliedIndex;

@@ -7,7 +7,8 @@ import io.replistore.core.internal.store.storage.rocksdb.NativePaths;
 import io.replistore.core.internal.store.storage.rocksdb.RecordFiles;
 import io.replistore.core.internal.store.storage.rocksdb.RocksDbFailures;
 import io.replistore.core.internal.store.storage.rocksdb.TableFormat;
-import io.replistore.raft.internal.io.jraft.MemberDisk;
+import io.replistore.raft.internal.io.jraft.RaftStorage;
+import io.replistore.raft.internal.io.jraft.Volume;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogEntry;
 import io.replistore.raft.shaded.alipay.sofa.jraft.error.LogEntryCorruptedException;
 import io.replistore.raft.shaded.alipay.sofa.jraft.option.LogStorageOptions;
@@ -34,14 +35,14 @@ import org.rocksdb.WriteBatch;
 class ReportingLogStorage extends RocksDBLogStorage {
   private final Path directory;
   private final LiveFiles files;
-  private final MemberDisk.LogListener listener;
+  private final RaftStorage.LogListener listener;
 
   private final LogTail tail = new LogTail();
   private volatile boolean isOpen;
   private volatile @Nullable RocksDBException writeError;
   private volatile long fileBytesMax = LogOptions.WAL_BYTES_MAX;
 
-  ReportingLogStorage(String uri, RaftOptions options, MemberDisk.LogListener listener) {
+  ReportingLogStorage(String uri, RaftOptions options, RaftStorage.LogListener listener) {
     super(NativePaths.of(Path.of(uri)), options);
     this.directory = Path.of(uri);
     this.files = new LiveFiles(directory);
@@ -181,7 +182,7 @@ class ReportingLogStorage extends RocksDBLogStorage {
     }
   }
 
-  /** See {@link MemberDisk#logEntriesExceed}. */
+  /** See {@link Volume#logEntriesExceed}. */
   boolean entriesExceed(long bytes) {
     readLock().lock();
     try {
@@ -208,9 +209,7 @@ class ReportingLogStorage extends RocksDBLogStorage {
     }
   }
 
-  /**
-   * See {@link MemberDisk#limitLogFiles}. Ignores small changes, because each change writes a file.
-   */
+  /** See {@link Volume#limitLogFiles}. Ignores small changes, because each change writes a file. */
   void limitFiles(long bytes) {
     long limit = Math.min(bytes, LogOptions.WAL_BYTES_MAX);
     if (Math.abs(limit - fileBytesMax) < fileBytesMax / 4 || !isOpen || !readLock().tryLock()) {

@@ -17,7 +17,7 @@ record SnapshotDirectory(Path path) {
   private static final Pattern SNAPSHOT = Pattern.compile("snapshot_([0-9]{1,19})");
 
   /** jraft's directory name for a snapshot that is being written or received. */
-  private static final String UNFINISHED = "temp";
+  static final String UNFINISHED = "temp";
 
   /** The last index in the newest snapshot, 0 without one. */
   long newestIndex() {
@@ -42,10 +42,6 @@ record SnapshotDirectory(Path path) {
     } catch (IOException e) {
       throw new StorageException("cannot list snapshots", e);
     }
-  }
-
-  long unfinishedBytes() {
-    return DirectoryFiles.bytesBelow(path.resolve(UNFINISHED));
   }
 
   /**

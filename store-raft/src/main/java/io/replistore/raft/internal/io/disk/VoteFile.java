@@ -9,8 +9,8 @@ import io.replistore.api.error.StorageException;
 import io.replistore.api.error.UnsupportedFormatException;
 import io.replistore.core.internal.store.members.Incarnation;
 import io.replistore.core.internal.store.storage.DurableFiles;
-import io.replistore.raft.internal.io.jraft.MemberDisk;
 import io.replistore.raft.internal.io.jraft.PeerIds;
+import io.replistore.raft.internal.io.jraft.RaftStorage;
 import io.replistore.raft.internal.io.jraft.VoteStorage;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.PeerId;
 import io.replistore.raft.shaded.alipay.sofa.jraft.option.RaftMetaStorageOptions;
@@ -49,7 +49,7 @@ final class VoteFile implements VoteStorage {
   private final DataDirectory directory;
   private final Path file;
   private final long logTerm;
-  private final MemberDisk.LogListener listener;
+  private final RaftStorage.LogListener listener;
   private volatile Vote vote = new Vote(0, PeerId.emptyPeer());
   private volatile Ballot ballot = new Ballot(0, PeerId::emptyPeer);
 
@@ -74,7 +74,7 @@ final class VoteFile implements VoteStorage {
    * @param logTerm the term of the last log entry
    * @param listener notified of each write, and of its failure
    */
-  VoteFile(DataDirectory directory, long logTerm, MemberDisk.LogListener listener) {
+  VoteFile(DataDirectory directory, long logTerm, RaftStorage.LogListener listener) {
     this.directory = directory;
     this.logTerm = logTerm;
     this.file = directory.metaDirectory().resolve(NAME);

@@ -4,6 +4,7 @@
  * <ul>
  *   <li>{@link DirectoryDisk} opens the two RocksDB databases, for the state and for the log.
  *   <li>{@code DataDirectory} locks the directory, and records its identity.
+ *   <li>{@link NoteFiles} has the small files, and {@code DirectoryVolume} measures the space.
  *   <li>{@code ReportingLogStorage} is the Raft log, and {@code VoteFile} has the term and the
  *       vote.
  * </ul>

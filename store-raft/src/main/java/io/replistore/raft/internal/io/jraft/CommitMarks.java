@@ -34,7 +34,7 @@ public final class CommitMarks {
     void save(List<AppliedEntry> marks);
 
     /** Lets the saved marks survive a power failure, if a sync is due. Blocks; any thread. */
-    default void syncIfDue() {}
+    void syncIfDue();
   }
 
   public CommitMarks(Storage storage) {

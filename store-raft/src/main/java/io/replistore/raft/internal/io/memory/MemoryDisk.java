@@ -9,6 +9,7 @@ import io.replistore.raft.internal.common.wire.ClusterId;
 import io.replistore.raft.internal.io.jraft.AppliedEntry;
 import io.replistore.raft.internal.io.jraft.CommitMarks;
 import io.replistore.raft.internal.io.jraft.MemberDisk;
+import io.replistore.raft.internal.io.jraft.Volume;
 import io.replistore.raft.shaded.alipay.sofa.jraft.JRaftServiceFactory;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.DefaultJRaftServiceFactory;
 import io.replistore.raft.shaded.alipay.sofa.jraft.option.RaftOptions;
@@ -19,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Future;
 
 /**
  * Simulates the disk of one member on the heap. It still exists when the member has been closed,
@@ -28,8 +28,7 @@ import java.util.concurrent.Future;
  */
 public final class MemoryDisk implements MemberDisk, Notes {
   private final Path snapshots;
-  private final long heapBytes;
-  private final SnapshotBackpressure pressure;
+  private final HeapVolume volume;
   private final Map<Note, String> notes = new ConcurrentHashMap<>();
   private volatile MemoryLog log = new MemoryLog();
   private volatile MemoryVote vote = new MemoryVote();
@@ -43,21 +42,15 @@ public final class MemoryDisk implements MemberDisk, Notes {
     this(snapshots, 0);
   }
 
-  /** As above, with a limit for {@link #heapBytes}. */
+  /** As above, with a limit for {@link Volume#heapBytes}. */
   public MemoryDisk(Path snapshots, long heapBytes) {
     this.snapshots = snapshots;
-    this.heapBytes = heapBytes;
-    pressure = new SnapshotBackpressure(heapBytes == 0 ? Long.MAX_VALUE : heapBytes / 16);
+    volume = new HeapVolume(heapBytes);
   }
 
   @Override
-  public void onSnapshot(Future<?> finished) {
-    pressure.onSnapshot(finished);
-  }
-
-  @Override
-  public long heapBytes() {
-    return heapBytes;
+  public Volume volume() {
+    return volume;
   }
 
   @Override
@@ -102,11 +95,6 @@ public final class MemoryDisk implements MemberDisk, Notes {
     return 0;
   }
 
-  @Override
-  public long logBytes() {
-    return 0;
-  }
-
   /** Does nothing, because no part of this disk can get lost. */
   @Override
   public void record(long index) {}
@@ -123,6 +111,9 @@ public final class MemoryDisk implements MemberDisk, Notes {
       public void save(List<AppliedEntry> saved) {
         marks = List.copyOf(saved);
       }
+
+      @Override
+      public void syncIfDue() {}
     };
   }
 
@@ -159,6 +150,9 @@ public final class MemoryDisk implements MemberDisk, Notes {
   }
 
   @Override
+  public void recordVersion(ClusterVersion version) {}
+
+  @Override
   public Notes notes() {
     return this;
   }
@@ -186,7 +180,7 @@ public final class MemoryDisk implements MemberDisk, Notes {
   private final class Storages extends DefaultJRaftServiceFactory {
     @Override
     public LogStorage createLogStorage(String uri, RaftOptions options) {
-      return new MemoryLogStorage(log, options.isSync(), pressure::onAppend);
+      return new MemoryLogStorage(log, options.isSync(), volume::onAppend);
     }
 
     @Override

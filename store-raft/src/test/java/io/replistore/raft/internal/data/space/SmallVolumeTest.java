@@ -24,6 +24,7 @@ import io.replistore.raft.internal.io.MemberEnvironment;
 import io.replistore.raft.internal.io.disk.DirectoryDisk;
 import io.replistore.raft.internal.io.disk.SpaceReserve;
 import io.replistore.raft.internal.io.jraft.MemberDisk;
+import io.replistore.raft.internal.io.jraft.Volume;
 import io.replistore.raft.internal.io.transport.Connection;
 import io.replistore.raft.internal.io.transport.ConnectionListener;
 import io.replistore.raft.internal.io.transport.Frame;
@@ -176,7 +177,7 @@ class SmallVolumeTest {
       store.kv().compact(store.status().revision());
     }
     isFilling = true;
-    ReplicatedStore store = open("a", config, disk -> tableBytes());
+    ReplicatedStore store = open("a", config, _ -> tableBytes());
     await().atMost(TIMEOUT).until(() -> store.status().alarms().contains(Alarm.LOW_DISK_SPACE));
     List<File> tables =
         tables(root.resolve("a/state").toFile()).filter(file -> file.length() > MIB).toList();
@@ -195,13 +196,13 @@ class SmallVolumeTest {
   void freeBytes_stateOnAnotherDisk_isUnknown() throws IOException {
     RaftStoreConfig config = config("a", c -> c.peers("a=a:1"));
     try (MemberDisk disk = DirectoryDisk.open(config)) {
-      assertThat(disk.freeBytes()).isPresent();
+      assertThat(disk.volume().freeBytes()).isPresent();
     }
     Path state = root.resolve("a/state");
     Files.createSymbolicLink(state, Files.move(state, root.resolve("other")));
 
     try (MemberDisk disk = DirectoryDisk.open(config)) {
-      assertThat(disk.freeBytes()).isEmpty();
+      assertThat(disk.volume().freeBytes()).isEmpty();
     }
   }
 
@@ -315,24 +316,29 @@ class SmallVolumeTest {
   }
 
   private ReplicatedStore open(String name, UnaryOperator<RaftStoreConfig.Builder> options) {
-    return open(name, options, disk -> disk.fileBytes() + reserveBytes(name));
+    return open(name, options, volume -> volume.fileBytes() + reserveBytes(name));
   }
 
   private ReplicatedStore open(
-      String name,
-      UnaryOperator<RaftStoreConfig.Builder> options,
-      ToLongFunction<MemberDisk> used) {
+      String name, UnaryOperator<RaftStoreConfig.Builder> options, ToLongFunction<Volume> used) {
     RaftStoreConfig config = config(name, options);
     MemberDisk real = DirectoryDisk.open(config);
-    LongSupplier free = () -> name.equals("a") ? freeBytes(used.applyAsLong(real)) : MIB * MIB;
+    LongSupplier free =
+        () -> name.equals("a") ? freeBytes(used.applyAsLong(real.volume())) : MIB * MIB;
+    Volume volume =
+        Proxies.of(
+            Volume.class,
+            real.volume(),
+            (method, args) ->
+                method.getName().equals("freeBytes")
+                    ? OptionalLong.of(free.getAsLong())
+                    : Proxies.call(real.volume(), method, args));
     MemberDisk disk =
         Proxies.of(
             MemberDisk.class,
             real,
             (method, args) ->
-                method.getName().equals("freeBytes")
-                    ? OptionalLong.of(free.getAsLong())
-                    : Proxies.call(real, method, args));
+                method.getName().equals("volume") ? volume : Proxies.call(real, method, args));
     ReplicatedStore store =
         RaftMember.open(config, MemberEnvironment.on(disk, this::openPort, new PauseGate()))
             .store();

@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.replistore.core.internal.common.duty.DutyKind;
 import io.replistore.core.internal.engine.TestState;
 import io.replistore.core.internal.engine.state.LocalState;
+import io.replistore.core.internal.recipes.Proxies;
 import io.replistore.core.internal.store.storage.memory.InMemoryStorage;
 import io.replistore.core.time.ManualTicker;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.data.snapshot.MemberSnapshots;
 import io.replistore.raft.internal.data.snapshot.SnapshotCounts;
-import io.replistore.raft.internal.io.jraft.MemberDisk;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
+import io.replistore.raft.internal.io.jraft.Volume;
+import io.replistore.raft.internal.io.memory.MemoryDisk;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,7 +40,7 @@ class SpaceReclaimerTest {
       SpaceReclaimer reclaimer =
           new SpaceReclaimer(
               config,
-              disk(),
+              volume(),
               state,
               proposal -> {
                 isLogLong = staysLong;
@@ -59,7 +59,7 @@ class SpaceReclaimerTest {
   private MemberSnapshots snapshots(RaftStoreConfig config, LocalState state) {
     return new MemberSnapshots(
         config,
-        disk(),
+        new MemoryDisk(config.dataDirectory()),
         new SnapshotCounts(0),
         () -> {
           snapshotsStarted++;
@@ -70,14 +70,14 @@ class SpaceReclaimerTest {
         Runnable::run);
   }
 
-  private MemberDisk disk() {
-    return (MemberDisk)
-        Proxy.newProxyInstance(
-            MemberDisk.class.getClassLoader(),
-            new Class<?>[] {MemberDisk.class},
-            (proxy, method, arguments) ->
-                method.getName().equals("logEntriesExceed")
-                    ? isLogLong
-                    : InvocationHandler.invokeDefault(proxy, method, arguments));
+  private Volume volume() {
+    Volume empty = new MemoryDisk(Path.of("unused")).volume();
+    return Proxies.of(
+        Volume.class,
+        empty,
+        (method, args) ->
+            method.getName().equals("logEntriesExceed")
+                ? isLogLong
+                : Proxies.call(empty, method, args));
   }
 }

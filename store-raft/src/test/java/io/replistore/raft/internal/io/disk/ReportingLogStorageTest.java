@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreException;
-import io.replistore.raft.internal.io.jraft.MemberDisk;
+import io.replistore.raft.internal.io.jraft.RaftStorage;
 import io.replistore.raft.shaded.alipay.sofa.jraft.conf.ConfigurationManager;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.EnumOutter.EntryType;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogEntry;
@@ -365,7 +365,7 @@ class ReportingLogStorageTest {
         new ReportingLogStorage(
             root.resolve("log").toString(),
             sync(),
-            new MemberDisk.LogListener() {
+            new RaftStorage.LogListener() {
               @Override
               public void onFailure(StoreException cause) {}
 

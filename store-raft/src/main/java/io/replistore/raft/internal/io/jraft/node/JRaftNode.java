@@ -11,9 +11,9 @@ import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.context.PauseGate;
 import io.replistore.raft.internal.io.jraft.FollowerProgress;
-import io.replistore.raft.internal.io.jraft.MemberDisk;
 import io.replistore.raft.internal.io.jraft.NodeProgress;
 import io.replistore.raft.internal.io.jraft.PeerIds;
+import io.replistore.raft.internal.io.jraft.RaftStorage;
 import io.replistore.raft.internal.io.jraft.commit.CommitNotices;
 import io.replistore.raft.internal.io.jraft.election.CrashFailover;
 import io.replistore.raft.internal.io.jraft.timer.RaftTimers;
@@ -68,12 +68,12 @@ public final class JRaftNode implements AutoCloseable {
    * @param logListener notified of log events, on any thread
    */
   public record Environment(
-      MemberDisk disk,
+      RaftStorage disk,
       PauseGate gate,
       RpcClient client,
       BiPredicate<MemberId, AppendEntriesRequest> notices,
       Consumer<NodeProgress> onLoaded,
-      MemberDisk.LogListener logListener) {}
+      RaftStorage.LogListener logListener) {}
 
   private JRaftNode(GuardedNode node, Members members, Environment around) {
     this.node = node;

@@ -4,8 +4,8 @@ import io.replistore.core.internal.common.memory.MemoryBudget;
 import io.replistore.core.internal.common.memory.MemoryBudget.Row;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.common.context.Members;
-import io.replistore.raft.internal.io.jraft.MemberDisk;
 import io.replistore.raft.internal.io.jraft.PeerIds;
+import io.replistore.raft.internal.io.jraft.RaftStorage;
 import io.replistore.raft.internal.io.jraft.timer.AdaptiveElectionTimeout;
 import io.replistore.raft.shaded.alipay.sofa.jraft.StateMachine;
 import io.replistore.raft.shaded.alipay.sofa.jraft.option.NodeOptions;
@@ -56,7 +56,7 @@ public final class JRaftOptions {
   static NodeOptions of(
       RaftStoreConfig config,
       Members members,
-      MemberDisk.RaftPaths paths,
+      RaftStorage.RaftPaths paths,
       StateMachine machine,
       List<ExecutorService> appendExecutors) {
     NodeOptions options = new LenientOptions();

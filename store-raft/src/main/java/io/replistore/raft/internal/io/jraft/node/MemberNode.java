@@ -14,8 +14,8 @@ import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.peers.Prober;
 import io.replistore.raft.internal.io.jraft.CommitMarks;
-import io.replistore.raft.internal.io.jraft.MemberDisk;
 import io.replistore.raft.internal.io.jraft.NodeProgress;
+import io.replistore.raft.internal.io.jraft.RaftStorage;
 import io.replistore.raft.internal.io.jraft.election.TimeoutNow;
 import io.replistore.raft.internal.io.jraft.fitness.DiskCalls;
 import io.replistore.raft.internal.io.jraft.fitness.LeaderFitness;
@@ -228,10 +228,10 @@ public final class MemberNode implements Supplier<@Nullable JRaftNode>, Prober.S
   }
 
   /** Receives the events of the node's log. */
-  public MemberDisk.LogListener logListener() {
+  public RaftStorage.LogListener logListener() {
     ThreadFailures failures = ThreadFailures.current();
     Thread.UncaughtExceptionHandler whenLogThreadEnds = (thread, error) -> failures.report(error);
-    return new MemberDisk.LogListener() {
+    return new RaftStorage.LogListener() {
       @Override
       public void onFailure(StoreException cause) {
         state.fail(cause);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.common.context.Members;
-import io.replistore.raft.internal.io.jraft.MemberDisk;
+import io.replistore.raft.internal.io.jraft.RaftStorage;
 import io.replistore.raft.shaded.alipay.sofa.jraft.Iterator;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.StateMachineAdapter;
 import io.replistore.raft.shaded.alipay.sofa.jraft.option.NodeOptions;
@@ -33,7 +33,7 @@ class JRaftOptionsTest {
         JRaftOptions.of(
             config,
             Members.of(config),
-            new MemberDisk.RaftPaths("log", "meta", "snapshots"),
+            new RaftStorage.RaftPaths("log", "meta", "snapshots"),
             new StateMachineAdapter() {
               @Override
               public void onApply(Iterator entries) {}

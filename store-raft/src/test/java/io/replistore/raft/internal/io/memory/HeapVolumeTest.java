@@ -7,8 +7,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 
-class SnapshotBackpressureTest {
-  private final SnapshotBackpressure pressure = new SnapshotBackpressure(100);
+class HeapVolumeTest {
+  private final HeapVolume volume = new HeapVolume(16 * 100);
   private int waits;
 
   private final class HungSnapshot extends CompletableFuture<Boolean> {
@@ -21,14 +21,14 @@ class SnapshotBackpressureTest {
 
   @Test
   void onAppend_waitsOnlyBeyondTheAllowanceOfEachSnapshot() {
-    pressure.onAppend(1_000);
-    pressure.onSnapshot(new HungSnapshot());
+    volume.onAppend(1_000);
+    volume.onSnapshot(new HungSnapshot());
 
-    pressure.onAppend(100);
+    volume.onAppend(100);
     assertThat(waits).isZero();
 
-    pressure.onAppend(1);
-    pressure.onAppend(1);
+    volume.onAppend(1);
+    volume.onAppend(1);
     assertThat(waits).isEqualTo(2);
   }
 }
