@@ -76,6 +76,7 @@ public final class MemoryDisk implements MemberDisk, Notes {
   public void loseUnsynced() {
     log.loseUnsynced();
     vote.loseUnsynced();
+    notes.keySet().removeIf(note -> note.durability() == Note.Durability.UNSYNCED);
   }
 
   /** Clears everything except snapshots. Called while no member has the disk open. */
@@ -174,7 +175,7 @@ public final class MemoryDisk implements MemberDisk, Notes {
 
   @Override
   public void close() {
-    notes.clear(); // Keep everything else for the next member.
+    // Keep everything for the next member.
   }
 
   private final class Storages extends DefaultJRaftServiceFactory {

@@ -6,6 +6,7 @@ import static io.replistore.core.internal.store.storage.Table.INDEX;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.core.internal.store.storage.OrderedStorage;
+import io.replistore.raft.internal.common.notes.Note;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.PeerId;
 import io.replistore.raft.shaded.alipay.sofa.jraft.option.RaftOptions;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.RaftMetaStorage;
@@ -58,6 +59,21 @@ class MemoryDiskTest {
     try (OrderedStorage state = disk.openState()) {
       assertThat(entries(state, INDEX)).containsExactly("a=1");
     }
+  }
+
+  @Test
+  void notes_surviveAClose_andIfSyncedACrash_butNotTheLossOfTheDisk() {
+    disk.mark(Note.WITNESS, true);
+    disk.mark(Note.SHRUNK, true);
+    disk.close();
+    assertThat(disk.read(Note.SHRUNK)).isPresent();
+
+    disk.loseUnsynced();
+    assertThat(disk.read(Note.SHRUNK)).isEmpty();
+    assertThat(disk.read(Note.WITNESS)).isPresent();
+
+    disk.clear();
+    assertThat(disk.read(Note.WITNESS)).isEmpty();
   }
 
   @Test
