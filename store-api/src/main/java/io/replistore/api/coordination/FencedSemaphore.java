@@ -24,9 +24,7 @@ import org.jspecify.annotations.Nullable;
  * request reads the store again only when enough permits are available for it.
  *
  * <p><b>Keys.</b> {@code /coordination/semaphore/NAME/holders/of-PERMITS/LEASE-NUMBER}, with the
- * number of requested permits, attached to the lease of the session. Releases up to 0.2.0 leave a
- * key {@code /coordination/semaphore/NAME/permits}, which fixes the number of permits until it is
- * deleted.
+ * number of requested permits, attached to the lease of the session.
  *
  * <pre>{@code
  * FencedSemaphore semaphore = store.coordination().semaphore("uploads", 4);

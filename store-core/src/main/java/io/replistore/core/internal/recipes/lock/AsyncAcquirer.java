@@ -67,17 +67,14 @@ final class AsyncAcquirer<T> {
    * Waits for a place until {@code deadline}.
    *
    * @param share see {@link CallOrder#WHOLE}
-   * @param checks fails if the call is not allowed
+   * @param operation its name in the error if the call is not allowed
    */
   CompletableFuture<T> acquire(
-      long share,
-      Supplier<CompletableFuture<?>> checks,
-      Deadline deadline,
-      Function<Acquisition, T> handle) {
+      long share, String operation, Deadline deadline, Function<Acquisition, T> handle) {
     request(
         () ->
             calls()
-                .asOneTxn(() -> enterWhenChecked(share, checks, deadline))
+                .asOneTxn(() -> enterInTurn(share, operation, deadline))
                 .thenCompose(place -> held(place, deadline)),
         place -> handle.apply(place.orElseThrow()));
     return result;
@@ -86,12 +83,15 @@ final class AsyncAcquirer<T> {
   /**
    * Takes a place if that is possible without waiting.
    *
-   * @param mayBeFree fails if the call is not allowed; false if an attempt would be useless
+   * @param operation its name in the error if the call is not allowed
+   * @param mayBeFree false if an attempt would be useless
    * @param handle receives the place if it is held
    */
   CompletableFuture<T> tryAcquire(
-      Supplier<CompletableFuture<Boolean>> mayBeFree, Function<Optional<Acquisition>, T> handle) {
-    request(() -> calls().asOneTxn(() -> enterOnce(mayBeFree)), handle);
+      String operation,
+      Supplier<CompletableFuture<Boolean>> mayBeFree,
+      Function<Optional<Acquisition>, T> handle) {
+    request(() -> calls().asOneTxn(() -> enterOnce(operation, mayBeFree)), handle);
     return result;
   }
 
@@ -119,10 +119,10 @@ final class AsyncAcquirer<T> {
   }
 
   /** Completes when the place is in the queue. */
-  private CompletableFuture<Acquisition> enterWhenChecked(
-      long share, Supplier<CompletableFuture<?>> checks, Deadline deadline) {
-    CompletableFuture<BoundSession> ready =
-        calls().step(checks).thenCompose(checked -> session(deadline));
+  private CompletableFuture<Acquisition> enterInTurn(
+      long share, String operation, Deadline deadline) {
+    sessions.checkPermitted(operation);
+    CompletableFuture<BoundSession> ready = session(deadline);
     return CallOrder.of(sessions)
         .inTurn(what, share, ready, deadline, session -> enterUntil(session, deadline));
   }
@@ -145,7 +145,8 @@ final class AsyncAcquirer<T> {
   }
 
   private CompletableFuture<Optional<Acquisition>> enterOnce(
-      Supplier<CompletableFuture<Boolean>> mayBeFree) {
+      String operation, Supplier<CompletableFuture<Boolean>> mayBeFree) {
+    sessions.checkPermitted(operation);
     CompletableFuture<Optional<BoundSession>> ready =
         calls()
             .step(mayBeFree)

@@ -71,8 +71,7 @@ public record QueueLock(
     Deadline deadline = BlockingWaits.deadline(timeout, sessions.context().ticker());
     return new AsyncAcquirer<HeldLock>(
             sessions, "lock " + name, startTimer(), session -> newPlace(session, Mode.WAIT))
-        .acquire(
-            share(), () -> permitted("lock"), deadline, place -> new LockHandle.Lock(name, place));
+        .acquire(share(), "lock", deadline, place -> new LockHandle.Lock(name, place));
   }
 
   @Override
@@ -80,18 +79,14 @@ public record QueueLock(
     return new AsyncAcquirer<Optional<HeldLock>>(
             sessions, "lock " + name, startTimer(), session -> newPlace(session, Mode.IF_EMPTY))
         .tryAcquire(
-            () -> permitted("tryLock"),
+            "tryLock",
+            () -> CompletableFuture.completedFuture(true),
             held -> held.map(place -> new LockHandle.Lock(name, place)));
   }
 
   /** Readers do not wait for keys of their own kind. */
   private long share() {
     return predecessors.range().contains(keys.all().start()) ? CallOrder.WHOLE : CallOrder.SLIGHT;
-  }
-
-  private CompletableFuture<Boolean> permitted(String operation) {
-    sessions.checkPermitted(operation);
-    return CompletableFuture.completedFuture(true);
   }
 
   private Acquisition newPlace(BoundSession session, Mode mode) {

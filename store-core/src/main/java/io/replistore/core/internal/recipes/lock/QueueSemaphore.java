@@ -7,20 +7,13 @@ import io.replistore.api.cluster.TimingListener.AcquisitionKind;
 import io.replistore.api.coordination.FencedSemaphore;
 import io.replistore.api.coordination.HeldPermits;
 import io.replistore.api.error.InvalidArgumentException;
-import io.replistore.api.error.PermitsMismatchException;
-import io.replistore.api.kv.AsyncKeyValueStore;
-import io.replistore.api.kv.GetOptions;
-import io.replistore.api.kv.GetResult;
-import io.replistore.api.kv.KeyValueStore;
 import io.replistore.api.kv.RangeResult;
 import io.replistore.core.internal.common.time.AcquisitionTimer;
 import io.replistore.core.internal.common.time.Deadline;
 import io.replistore.core.internal.recipes.lock.QueuedKey.Mode;
 import io.replistore.core.internal.recipes.runtime.BlockingWaits;
-import io.replistore.core.internal.recipes.runtime.RequestTimeouts;
 import io.replistore.core.internal.recipes.session.BoundSession;
 import io.replistore.core.internal.recipes.session.RecipeKeys;
-import io.replistore.core.internal.recipes.session.RecipeName;
 import io.replistore.core.internal.recipes.session.SessionSource;
 import java.time.Duration;
 import java.util.List;
@@ -32,14 +25,12 @@ public final class QueueSemaphore implements FencedSemaphore {
   private final String name;
   private final int permits;
   private final SessionSource sessions;
-  private final Bytes legacyPermits;
   private final RecipeKeys holders;
 
   public QueueSemaphore(String name, int permits, SessionSource sessions, RecipeKeys keys) {
     this.name = name;
     this.permits = permits;
     this.sessions = sessions;
-    this.legacyPermits = keys.key("permits");
     this.holders = keys.inner("holders");
   }
 
@@ -61,7 +52,7 @@ public final class QueueSemaphore implements FencedSemaphore {
   }
 
   private HeldPermits acquireUntil(int wanted, Deadline deadline) {
-    prepare("acquire", RequestTimeouts.until(deadline, sessions.store()));
+    sessions.checkPermitted("acquire");
     Acquisition acquisition = newPlace(sessions.now(deadline), wanted, Mode.WAIT);
     Acquirer.acquire(acquisition, deadline, "semaphore " + name);
     return new LockHandle.Permits(name, acquisition, wanted);
@@ -74,7 +65,7 @@ public final class QueueSemaphore implements FencedSemaphore {
   }
 
   private Optional<HeldPermits> acquireIfFree(int wanted) {
-    prepare("tryAcquire", RequestTimeouts.DEFAULT);
+    sessions.checkPermitted("tryAcquire");
     if (isTaken(
         wanted, sessions.store().kv().stream(holders.all(), o -> o.limit(permits)).toList())) {
       return Optional.empty();
@@ -96,7 +87,7 @@ public final class QueueSemaphore implements FencedSemaphore {
             session -> newPlace(session, wanted, Mode.WAIT))
         .acquire(
             CallOrder.WHOLE * wanted / permits,
-            () -> prepareAsync("acquire", RequestTimeouts.until(deadline, sessions.store())),
+            "acquire",
             deadline,
             place -> new LockHandle.Permits(name, place, wanted));
   }
@@ -110,11 +101,8 @@ public final class QueueSemaphore implements FencedSemaphore {
             startTimer(),
             session -> newPlace(session, wanted, Mode.IMMEDIATE))
         .tryAcquire(
-            () ->
-                prepareAsync("tryAcquire", RequestTimeouts.DEFAULT)
-                    .thenCompose(
-                        checked -> sessions.context().async().step(this::firstHoldersAsync))
-                    .thenApply(first -> !isTaken(wanted, first.keyValues())),
+            "tryAcquire",
+            () -> firstHoldersAsync().thenApply(first -> !isTaken(wanted, first.keyValues())),
             held -> held.map(place -> new LockHandle.Permits(name, place, wanted)));
   }
 
@@ -129,47 +117,6 @@ public final class QueueSemaphore implements FencedSemaphore {
           Integer.toString(wanted),
           "must be between 1 and the semaphore's number of permits");
     }
-  }
-
-  /**
-   * Older releases store the number in a key of its own. The serializable read is cheap, but may be
-   * stale, so a mismatch is confirmed.
-   */
-  private void prepare(String operation, RequestTimeouts timing) {
-    sessions.checkPermitted(operation);
-    KeyValueStore kv = sessions.store().kv();
-    if (mismatch(kv.get(legacyPermits, o -> timed(o, timing).serializable())).isPresent()) {
-      checkLegacy(kv.get(legacyPermits, o -> timed(o, timing)));
-    }
-  }
-
-  private CompletableFuture<?> prepareAsync(String operation, RequestTimeouts timing) {
-    sessions.checkPermitted(operation);
-    AsyncKeyValueStore kv = sessions.store().async().kv();
-    return kv.get(legacyPermits, o -> timed(o, timing).serializable())
-        .thenCompose(local ->
-            mismatch(local).isPresent()
-                ? kv.get(legacyPermits, o -> timed(o, timing)).thenAccept(this::checkLegacy)
-                : CompletableFuture.completedFuture(null));
-  }
-
-  private static GetOptions timed(GetOptions options, RequestTimeouts timing) {
-    return timing.next().map(options::timeout).orElse(options);
-  }
-
-  private void checkLegacy(GetResult legacy) {
-    Optional<String> stored = mismatch(legacy);
-    if (stored.isPresent()) {
-      throw new PermitsMismatchException(
-          RecipeName.of(legacyPermits), Integer.toString(permits), stored.get());
-    }
-  }
-
-  private Optional<String> mismatch(GetResult legacy) {
-    return legacy
-        .find()
-        .map(KeyValue::valueUtf8)
-        .filter(stored -> !stored.equals(Integer.toString(permits)));
   }
 
   /** Whether the caller would have to wait, given the {@code first} keys of the semaphore. */

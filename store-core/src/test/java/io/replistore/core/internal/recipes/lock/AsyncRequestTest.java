@@ -127,15 +127,15 @@ class AsyncRequestTest extends ScriptedFixture {
 
   @Test
   void callBehindAStalledOne_waitsOnlyUntilItsOwnTimeout() {
-    CompletableFuture<Void> _ = script.delayResponse("async.kv.get");
-    CompletableFuture<HeldPermits> stalled = semaphore.acquireAsync(LONG);
+    CompletableFuture<Void> _ = script.delayResponse("async.kv.range");
+    CompletableFuture<?> stalled = semaphore.tryAcquireAsync();
     CompletableFuture<HeldPermits> next = semaphore.acquireAsync(Duration.ZERO);
     assertThat(next).isNotDone();
     clock.advance(RESPONSE);
 
     assertThat(next).isCompleted();
     assertThat(stalled).isNotDone();
-    assertThat(script.count("kv.get")).as("blocking reads").isZero();
+    assertThat(script.count("kv.range")).as("blocking reads").isZero();
   }
 
   @Test

@@ -288,7 +288,7 @@ class LockRetryTest extends ScriptedFixture {
         .isInstanceOf(NotPermittedException.class);
     assertThat(store.leases().list().leases()).isEmpty();
 
-    store.kv().put("/coordination/semaphore/s/permits", "5");
+    store.kv().put("/coordination/semaphore/s/holders/of-5/1", "1");
     assertThat(failureOf(semaphore.acquireAsync(LONG)))
         .isInstanceOf(PermitsMismatchException.class);
   }

@@ -147,14 +147,13 @@ public abstract class SemaphoreContract extends RecipeContract {
   }
 
   @Test
-  void keysOfAnOlderRelease_areRespected() {
+  void keysOfRelease020_aHolderCounts_butTheStoredNumberDoesNot() {
     store().kv().put("/coordination/semaphore/s/permits", "3");
     store().kv().put("/coordination/semaphore/s/holders/32695410dcc0ca06-1", "2");
 
-    assertThatThrownBy(() -> recipes().semaphore("s", 4).acquire(LONG))
-        .isInstanceOf(PermitsMismatchException.class);
     assertThat(semaphore().tryAcquire(2)).isEmpty();
     semaphore().acquire(LONG).close();
+    recipes().semaphore("s", 4).acquire(2, LONG).close();
   }
 
   @Test
