@@ -9,7 +9,6 @@ import io.replistore.api.error.StoreException;
 import io.replistore.api.view.ViewChange;
 import io.replistore.api.view.ViewSnapshot;
 import io.replistore.core.internal.recipes.view.DiffableSnapshot;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
@@ -152,13 +151,8 @@ final class GroupState {
     return isShortOfCapacity(quotas) ? keys.count() : quotas[byRank().indexOf(member)];
   }
 
-  /** Limits apply only if all members know them, or they would not agree on the shares. */
   private int[] quotas() {
-    int[] limits = byRank().stream().mapToInt(this::limitOf).toArray();
-    if (IntStream.of(limits).anyMatch(limit -> limit < 0)) {
-      Arrays.fill(limits, Shares.UNLIMITED);
-    }
-    return Shares.quotas(keys.count(), limits);
+    return Shares.quotas(keys.count(), byRank().stream().mapToInt(this::limitOf).toArray());
   }
 
   /** If all members are at their limit, each keeps what it has and tries every free partition. */

@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  * NAME           LEASE-NUMBER; with an identity, '~' and its hash follow
  * </pre>
  *
- * <p>0.4.0 treats a name as opaque and reads only the header of a member's value. Its own member
- * values have '/' and no limit after the header.
+ * <p>A member's value from 0.4.0 has '/' and no limit after the header. It stays until its lease
+ * expires.
  */
 public final class PartitionKeys {
   private static final byte FORMAT = 1;
@@ -123,12 +123,12 @@ public final class PartitionKeys {
     return header('+').concat(Bytes.of((byte) (limit >> 8), (byte) limit)).concat(value);
   }
 
-  /** The limit in a member's value; -1 if the member knows no limits. */
+  /** The limit in a member's value; {@link Shares#UNLIMITED} if it has none. */
   static int limitIn(KeyValue entry) {
     byte[] value = UnsafeBytes.array(entry.value());
     return value.length >= HEADER_BYTES + 2 && value[HEADER_BYTES - 1] == '+'
         ? (value[HEADER_BYTES] & 0xff) << 8 | (value[HEADER_BYTES + 1] & 0xff)
-        : -1;
+        : Shares.UNLIMITED;
   }
 
   Bytes ownerValue(String member, Bytes value) {

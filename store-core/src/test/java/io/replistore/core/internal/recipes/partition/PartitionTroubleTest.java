@@ -124,7 +124,7 @@ class PartitionTroubleTest extends ScriptedFixture {
   }
 
   @Test
-  void memberOfRelease040_suspendsTheLimits() {
+  void keyThatRelease040HasLeft_countsAsAMemberWithoutALimit() {
     a.failsFor = partition -> true;
     var _ = List.of(group.join("a", a), group.join("b", b));
     pass(Duration.ofSeconds(1));
@@ -134,7 +134,7 @@ class PartitionTroubleTest extends ScriptedFixture {
         .kv()
         .put(layout.members().key("old-1"), Bytes.of((byte) 1, (byte) 0, (byte) 12, (byte) '/'));
 
-    assertThat(b.held).as("the share that 0.4.0 computes for it").hasSize(4);
+    assertThat(b.held).as("half, because the limit of a still applies").hasSize(6);
   }
 
   @Test
