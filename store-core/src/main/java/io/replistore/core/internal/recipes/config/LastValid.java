@@ -4,7 +4,6 @@ import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.Revision;
-import io.replistore.api.cluster.Cluster;
 import io.replistore.api.config.ConfigReader;
 import io.replistore.api.config.ConfigVersion;
 import io.replistore.api.error.StoreException;
@@ -16,7 +15,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds the last valid configuration in this member's revisions and in the history. */
-record LastValid<T>(KeyValueStore kv, Cluster cluster, HistoryKeys keys, ConfigReader<T> reader) {
+record LastValid<T>(KeyValueStore kv, HistoryKeys keys, ConfigReader<T> reader) {
   /** How many puts to go back at most. */
   private static final int STEPS_MAX = 100;
 
@@ -77,7 +76,7 @@ record LastValid<T>(KeyValueStore kv, Cluster cluster, HistoryKeys keys, ConfigR
             recorded.stream().map(valid -> valid.version().revision()),
             kept.stream().filter(isCurrent).map(KeyValue::modRevision));
     UnprotectedCopies copies = keys.unprotected();
-    return copies.areTrusted(rejected, history, cluster)
+    return copies.areTrusted(rejected, history)
             && copies.mayBeNewer(rejected, history, knownToHistory)
         ? readIfPossible(copies.all()).stream().filter(isCurrent).toList()
         : List.of();

@@ -115,7 +115,7 @@ public final class StoreConfig<T> implements ConfigView<T> {
     this.options = options;
     this.reader = Objects.requireNonNull(reader, "reader");
     this.callbacks = context.async().threads();
-    this.lastValid = new LastValid<>(store.kv(), store.cluster(), new HistoryKeys(prefix), reader);
+    this.lastValid = new LastValid<>(store.kv(), new HistoryKeys(prefix), reader);
     this.monitored = OpenConfigViews.of(sessions);
     KeyRange range = KeyRange.prefix(prefix);
     this.store = store;

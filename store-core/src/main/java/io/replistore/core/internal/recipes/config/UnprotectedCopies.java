@@ -4,10 +4,8 @@ import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.Revision;
-import io.replistore.api.cluster.Cluster;
 import io.replistore.core.internal.recipes.session.RecipeKind;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -22,17 +20,15 @@ record UnprotectedCopies(HistoryKeys keys) {
 
   /**
    * Whether an old release may have written a copy. 0.5.0 always begins a binary history. 0.4.0
-   * records none, so it can also have followed a text history, after a rollback. The rollback
-   * window shows that only on a member and until it closes, and a restored cluster has none. So the
-   * copy also counts if the history lacks the last validated change, as it does after each one by
-   * 0.4.0. A later release can leave the same gap, such as with a change that alters no value.
+   * records none, so it can also have followed a text history, after a rollback. So the copy also
+   * counts if the history lacks the last validated change, as it does after each one by 0.4.0. A
+   * later release can leave the same gap, such as with a change that alters no value.
    *
    * @param history the configuration's history
    */
-  boolean areTrusted(StoredValues rejected, List<KeyValue> history, Cluster cluster) {
+  boolean areTrusted(StoredValues rejected, List<KeyValue> history) {
     Bytes textHead = keys.head(Fields.Layout.TEXT);
     return keys.headIn(history).filter(head -> head.key().equals(textHead)).isEmpty()
-        || cluster.rollbackWindow().isPresent()
         || isMissing(rejected.modRevision(keys.prefix()), versionsIn(history));
   }
 
@@ -54,14 +50,5 @@ record UnprotectedCopies(HistoryKeys keys) {
         .flatMap(head -> head.versions().stream())
         .map(HistoryHead.Version::revision)
         .toList();
-  }
-
-  /**
-   * Tests for the copies of other values than {@code valid}. After a rollback, 0.5.0 would take
-   * such a copy for the last valid values.
-   */
-  static Predicate<Bytes> differFrom(ConfigContent valid) {
-    String name = KeptVersion.digest(valid).utf8();
-    return key -> !key.utf8().endsWith(name);
   }
 }

@@ -14,7 +14,6 @@ import io.replistore.core.internal.common.util.Futures;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -34,10 +33,7 @@ record ValidVersions(AsyncStore store, HistoryKeys keys) {
         .exceptionallyCompose(failure ->
             isDenial(failure) && !rejected.content().hasUnnamedValue()
                 ? keepAt(keys.prefix(), kept, rejected)
-                : CompletableFuture.failedFuture(failure))
-        .thenCompose(done ->
-            delete(
-                keys.unprotected().all(), UnprotectedCopies.differFrom(valid.content()), rejected));
+                : CompletableFuture.failedFuture(failure));
   }
 
   private CompletableFuture<Void> keepAt(Bytes key, KeptVersion kept, StoredValues rejected) {
@@ -62,18 +58,15 @@ record ValidVersions(AsyncStore store, HistoryKeys keys) {
   CompletableFuture<Void> release(StoredValues accepted) {
     return CompletableFuture.allOf(
         Stream.of(keys.valid().all(), keys.unprotected().all(), KeyRange.single(keys.prefix()))
-            .map(range -> delete(range, key -> true, accepted))
+            .map(range -> delete(range, accepted))
             .toArray(CompletableFuture<?>[]::new));
   }
 
-  private CompletableFuture<Void> delete(
-      KeyRange range, Predicate<Bytes> isUnused, StoredValues now) {
+  private CompletableFuture<Void> delete(KeyRange range, StoredValues now) {
     return store
         .kv()
         .range(range, o -> o.serializable())
-        .thenApply(found ->
-            found.keyValues().stream().filter(entry -> isUnused.test(entry.key())).toList())
-        .thenCompose(unused -> commit(now, deletions(unused, now)))
+        .thenCompose(found -> commit(now, deletions(found.keyValues(), now)))
         .exceptionallyCompose(failure ->
             isDenial(failure) ? completedFuture(null) : CompletableFuture.failedFuture(failure));
   }

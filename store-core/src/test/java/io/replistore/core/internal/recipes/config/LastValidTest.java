@@ -9,8 +9,6 @@ import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.StoreLimits;
 import io.replistore.api.cluster.Alarm;
-import io.replistore.api.cluster.Cluster;
-import io.replistore.api.cluster.RollbackWindow;
 import io.replistore.api.config.ConfigOptions;
 import io.replistore.api.config.ConfigReader;
 import io.replistore.api.config.ConfigView;
@@ -37,8 +35,6 @@ import org.junit.jupiter.api.Test;
 /** Which configuration is in effect while the stored one is rejected. */
 class LastValidTest {
   private static final HistoryKeys KEYS = new HistoryKeys(Bytes.utf8("/config/"));
-  private static final RollbackWindow WINDOW =
-      new RollbackWindow("0.4.0", Optional.empty(), List.of(), List.of());
 
   private final ManualTicker clock = new ManualTicker();
   private final ReplicatedStore store =
@@ -349,7 +345,7 @@ class LastValidTest {
   }
 
   @Test
-  void copyOfAnEarlierRelease_isUsed_andStaysForARollbackUntilTheValuesAreCorrected() {
+  void copyOfAnEarlierRelease_isUsed_andStaysUntilTheValuesAreCorrected() {
     put("rate", "0");
     putUnprotectedCopy("0");
     compact();
@@ -378,7 +374,7 @@ class LastValidTest {
     putUnprotectedCopy("0");
     compact();
 
-    assertThat(openInRollbackWindow(Limits::read).value().rate()).isEqualTo(5);
+    assertThat(openWithTrustedCopies(Limits::read).value().rate()).isEqualTo(5);
   }
 
   /** A validated change as 0.4.0 makes it, which records no history. */
@@ -398,39 +394,26 @@ class LastValidTest {
     compact();
   }
 
-  /** A view on a member whose cluster may have been rolled back to 0.4.0. */
-  private ConfigView<Limits> openInRollbackWindow(ConfigReader<Limits> reader) {
-    Cluster cluster =
-        Proxies.of(
-            Cluster.class,
-            store.cluster(),
-            (method, args) ->
-                method.getName().equals("rollbackWindow")
-                    ? Optional.of(WINDOW)
-                    : Proxies.call(store.cluster(), method, args));
-    return openOn(
-        Proxies.of(
-            ReplicatedStore.class,
-            store,
-            (method, args) ->
-                method.getReturnType() == Cluster.class
-                    ? cluster
-                    : Proxies.call(store, method, args)),
-        reader);
+  /** Copies are trusted if the history has the head of 0.5.0. */
+  private ConfigView<Limits> openWithTrustedCopies(ConfigReader<Limits> reader) {
+    Bytes textHead = KEYS.head(Fields.Layout.TEXT);
+    Bytes head = store.kv().get(textHead).find().orElseThrow().value();
+    store.kv().delete(textHead);
+    store.kv().put(KEYS.head(Fields.Layout.BINARY), head);
+    return store.coordination().config("/config/", reader);
   }
 
   @Test
-  void copyOfAVersionThatTheHistoryHasMissed_inTheRollbackWindow_isUsed_andThenKeptInTheHistory() {
+  void copyOfAVersionThatTheHistoryHasMissed_trusted_isUsed_andThenKeptInTheHistory() {
     putCopyOfAVersionThatTheHistoryHasMissed();
 
-    assertThat(openInRollbackWindow(Limits::read).value().rate()).isEqualTo(7);
+    assertThat(openWithTrustedCopies(Limits::read).value().rate()).isEqualTo(7);
     store.kv().delete(KEYS.unprotected().all());
     assertThat(open(store).value().rate()).isEqualTo(7);
   }
 
-  /** A restored cluster has no rollback window, and a client does not see the window. */
   @Test
-  void copyOfAValidatedChangeThatTheHistoryLacks_isUsedWithoutARollbackWindow() {
+  void copyOfAValidatedChangeThatTheHistoryLacks_isUsed() {
     try (ConfigView<Limits> config = open(store)) {
       config.change(edit -> edit.put("rate", "5"));
       put("rate", "0");
@@ -460,7 +443,7 @@ class LastValidTest {
     putUnprotectedCopy("0");
     compact();
 
-    assertThat(openInRollbackWindow(Limits::read).value().rate()).isEqualTo(5);
+    assertThat(openWithTrustedCopies(Limits::read).value().rate()).isEqualTo(5);
   }
 
   @Test
@@ -474,7 +457,7 @@ class LastValidTest {
     putUnprotectedCopy("0");
     compact();
 
-    assertThat(openInRollbackWindow(Limits::read).value().rate()).isEqualTo(5);
+    assertThat(openWithTrustedCopies(Limits::read).value().rate()).isEqualTo(5);
   }
 
   @Test
@@ -488,16 +471,22 @@ class LastValidTest {
     compact();
 
     ConfigReader<Limits> strict = values -> new Limits(values.integer("rate", 1), 100, "fast");
-    assertThat(openInRollbackWindow(strict).value().rate()).isEqualTo(5);
+    assertThat(openWithTrustedCopies(strict).value().rate()).isEqualTo(5);
   }
 
   @Test
-  void copyOfOlderValues_isDeletedAtTheNextTypo() {
+  void copyOfOlderValues_doesNotReturnWithTheSameTypo() {
+    put("rate", "0");
     putUnprotectedCopy("0");
     put("rate", "8");
     put("rate", "-1");
+    try (ConfigView<Limits> config = open(store)) {
+      assertThat(config.value().rate()).isEqualTo(8);
+    }
+    put("rate", "0");
+    compact();
 
+    assertThat(store.kv().range(KEYS.unprotected().all()).count()).isOne();
     assertThat(open(store).value().rate()).isEqualTo(8);
-    assertThat(store.kv().range(KEYS.unprotected().all()).count()).isZero();
   }
 }
