@@ -12,6 +12,7 @@ import io.replistore.api.error.IndeterminateException;
 import io.replistore.core.testing.TestStore;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -19,6 +20,11 @@ class ShopTest {
   @AutoClose private final TestStore test = TestStore.open();
   private final ReplicatedStore store = test.store();
   private final Shop shop = new Shop(store, "a");
+
+  @AfterEach
+  void closeShop() {
+    shop.close();
+  }
 
   @Test
   void sellsTheLastItemOnce() {
@@ -53,14 +59,14 @@ class ShopTest {
   @Test
   void secondInstanceReplacesACrashedLeader() {
     ReplicatedStore other = test.instance("b").store();
-    Shop second = new Shop(other, "b");
+    try (Shop second = new Shop(other, "b")) {
+      test.instance("a").crash();
+      second.catalog.products.put("tea", new Product(0, "Green tea"));
+      assertEquals(List.of("a", "b"), second.instances.list());
+      test.clock().advance(Duration.ofSeconds(16)); // the leases of a expire
 
-    test.instance("a").crash();
-    second.catalog.products.put("tea", new Product(0, "Green tea"));
-    assertEquals(List.of("a", "b"), second.instances.list());
-    test.clock().advance(Duration.ofSeconds(16)); // the leases of a expire
-
-    assertEquals(List.of("b"), second.instances.list());
-    await().until(() -> "tea".equals(other.kv().get("/reorder").utf8()));
+      assertEquals(List.of("b"), second.instances.list());
+      await().until(() -> "tea".equals(other.kv().get("/reorder").utf8()));
+    }
   }
 }
