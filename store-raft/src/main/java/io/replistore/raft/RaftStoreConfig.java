@@ -451,12 +451,13 @@ public final class RaftStoreConfig {
      * <ul>
      *   <li>Kubernetes' service links are ignored.
      *   <li>Placeholders, comments after a value, curly quotes, indexes such as {@code peers[0]},
-     *       and a leading {@code ~} in a path are rejected.
+     *       and a leading {@code ~} are rejected. From a path, a comment and curly quotes are
+     *       removed with a warning.
      *   <li>A bare number is rejected if it is implausibly small. For {@code
      *       corruption-check-interval}, 3600 and its multiples up to 86400 mean seconds, unless
      *       they end in 000.
-     *   <li>If a path exists under its literal name, with {@code $HOME}, the member keeps using it,
-     *       and logs a warning.
+     *   <li>If a path exists under its literal name, with quotes, a comment or {@code $HOME}, the
+     *       member keeps using it, and logs a warning.
      *   <li>An empty {@code peers} or {@code discover} is rejected if the member would then
      *       bootstrap alone although {@code voters} is 3 or more.
      *   <li>Errors show neither the value of an unknown property, nor a private key that was given

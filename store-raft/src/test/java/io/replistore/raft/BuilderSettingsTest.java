@@ -125,7 +125,7 @@ class BuilderSettingsTest {
         "backup.directory=backups | only read by the Spring Boot starter",
         "client.password=hunter2 | of a client; remove it: ******",
         "data-directory=C:\\data | has a backslash",
-        "data-directory=data # fast disk | has a comment",
+        "zone=eu # west | has a comment",
         "data-directory=${HOME} | unresolved placeholder"
       })
   void mistake_isExplained(String line, String message) {

@@ -36,9 +36,6 @@
  * <ul>
  *   <li>{@code elections}, {@code config.prefix} and {@code registration.service} keep their
  *       quotes, with a warning, because they name keys in the store.
- *   <li>A comment after a path is removed. After any other text, it is part of the value. Both are
- *       logged. If a path exists under its literal name, with quotes or a comment, the member keeps
- *       using it, and logs a warning.
  *   <li>Placeholders are resolved. One that remains in a directory's name fails the start.
  * </ul>
  *

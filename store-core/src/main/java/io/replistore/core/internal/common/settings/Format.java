@@ -39,18 +39,20 @@ public enum Format {
    * @param place where it was written, to follow the name in a warning; may be empty
    */
   public String normalize(String name, String written, String place) {
-    if (this == PATH) {
-      return PathText.normalize(name, written, place);
+    if (this == PATH && !SettingsReader.mayBePassword(name)) {
+      return PathText.normalize(name, written.strip(), place);
     }
     String text = ValueFormats.unquote(written);
-    if (isVerbatim(name) && !text.equals(written)) {
-      log.warn("{}{} has quotes, which are part of its value", name, place);
-      return written;
+    if (!isVerbatim(name)) {
+      ValueFormats.requireLiteral(name, SettingsReader.withoutCredentials(name, text));
+      return text;
     }
-    if (this == TEXT && ValueFormats.hasComment(text)) {
+    if (!text.equals(written)) {
+      log.warn("{}{} has quotes, which are part of its value", name, place);
+    } else if (ValueFormats.COMMENT.matcher(text).find()) {
       log.warn("{}{} has a comment, which is part of its value", name, place);
     }
-    return text;
+    return written;
   }
 
   /** The value of a normalized text. */

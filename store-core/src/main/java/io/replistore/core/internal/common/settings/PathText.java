@@ -21,9 +21,6 @@ final class PathText {
 
   private static final String FILE = "file:";
 
-  /** Not the number in "disk #1". */
-  private static final Pattern COMMENT = Pattern.compile("\\h[#;](?!\\d)");
-
   private static final Pattern QUOTES = Pattern.compile("[\"'“”‘’„](.*?)[\"'“”‘’]?");
   private static final Pattern HOME = Pattern.compile("\\$HOME(?=[/\\\\]|$)");
   private static final Pattern VARIABLE = Pattern.compile("\\$[A-Z_]");
@@ -35,11 +32,16 @@ final class PathText {
       return KeyText.HIDDEN; // It fails where it is used, which a test in memory mode does not.
     }
     String meant = withHome(bare(written));
+    if (meant.isEmpty()) {
+      ValueFormats.requireLiteral(name, ValueFormats.unquote(written));
+    }
     // Another variable may be unset at a later start, which would move the member.
     if (VARIABLE.matcher(meant).find()) {
       log.warn("{}{} has a variable, which is not expanded; write the path", name, place);
     }
-    return choose(name, written, meant, place);
+    // Quotes are regular syntax, which only early releases of the starter kept in the name.
+    String literal = new File(written).exists() ? written : ValueFormats.unquote(written);
+    return choose(name, literal, meant, place);
   }
 
   /** {@code meant}, unless {@code literal} is in use. */
@@ -72,7 +74,7 @@ final class PathText {
     if (ValueFormats.isQuoted(written)) {
       return text;
     }
-    Matcher comment = COMMENT.matcher(text);
+    Matcher comment = ValueFormats.COMMENT.matcher(text);
     String path = comment.find() ? text.substring(0, comment.start()).strip() : text;
     Matcher quotes = QUOTES.matcher(path);
     return quotes.matches() ? quotes.group(1) : path;

@@ -269,8 +269,8 @@ public final class SettingsReader {
 
   private static String normalize(Format format, String name, String written, String place) {
     String text = ValueFormats.unquote(written);
-    requireLiteral(name, withoutCredentials(name, text));
-    return mayBePassword(name) ? text : format.normalize(name, text, place);
+    requireExpanded(name, withoutCredentials(name, text));
+    return format.normalize(name, written, place);
   }
 
   /** Users give a password in place of its file, so neither errors nor warnings show the value. */
@@ -278,25 +278,16 @@ public final class SettingsReader {
     return Names.letters(name).endsWith("passwordfile");
   }
 
-  private static String withoutCredentials(String name, String text) {
+  static String withoutCredentials(String name, String text) {
     return name.endsWith("endpoints") ? Typos.withoutCredentials(text) : text;
   }
 
-  /**
-   * Rejects the syntax of other formats. The starter only warns, because its releases accept some.
-   */
-  private static void requireLiteral(String name, String text) {
+  private static void requireExpanded(String name, String text) {
     if (text.contains("${") || text.contains("$(")) {
       throw new InvalidConfigException(
           name,
           text,
           "has an unresolved placeholder; write the value, or set it in the environment");
-    }
-    if (ValueFormats.hasComment(text)) {
-      throw new InvalidConfigException(name, text, "has a comment; move that to its own line");
-    }
-    if (text.matches("[“”‘’„].*|\"[^\"]*|'[^']*")) {
-      throw new InvalidConfigException(name, text, "has a curly or unmatched quote; remove it");
     }
   }
 }

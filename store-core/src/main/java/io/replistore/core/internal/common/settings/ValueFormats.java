@@ -45,6 +45,9 @@ public final class ValueFormats {
   private static final Pattern BLANKS = Pattern.compile("^[\\h\\v]++|(?<![\\h\\v])[\\h\\v]++$");
   private static final Pattern QUOTED = Pattern.compile("\"[^\"]*\"|'[^']*'");
 
+  /** Not the number in "disk #1". */
+  static final Pattern COMMENT = Pattern.compile("(?:^|\\h)[#;](?!\\d)");
+
   private ValueFormats() {}
 
   /** {@code text} without the blanks, also no-break spaces, and the quotes around it. */
@@ -57,8 +60,14 @@ public final class ValueFormats {
     return QUOTED.matcher(text).matches();
   }
 
-  static boolean hasComment(String text) {
-    return text.matches("(.*\\h)?[#;].*");
+  /** Rejects the syntax of other formats, which would become part of the value. */
+  static void requireLiteral(String name, String text) {
+    if (COMMENT.matcher(text).find()) {
+      throw new InvalidConfigException(name, text, "has a comment; move that to its own line");
+    }
+    if (text.matches("[“”‘’„].*|\"[^\"]*|'[^']*")) {
+      throw new InvalidConfigException(name, text, "has a curly or unmatched quote; remove it");
+    }
   }
 
   static Duration duration(String name, String text) {

@@ -20,11 +20,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.core.env.MapPropertySource;
@@ -124,15 +126,7 @@ class BothReadersTest {
   void everyOption_invalid_hasTheSameError(StoreKind mode) {
     for (Option option : options(mode).toList()) {
       for (String text : formsOf(option.format()).invalid()) {
-        Map<String, Object> source = Map.of(option.property(), text);
-        assertThat(
-                READERS.stream()
-                    .map(reader ->
-                        catchThrowableOfType(
-                                InvalidConfigException.class, () -> reader.apply(mode, source))
-                            .getMessage())
-                    .distinct())
-            .hasSize(1);
+        assertThat(error(mode, Map.of(option.property(), text))).startsWith(option.property());
       }
     }
   }
@@ -148,8 +142,34 @@ class BothReadersTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"\"%s\"", "%s # volume", "\"%s\" ; volume", "“%s”", "'%s"})
-  void directory_underSpring_isReadAsMeant(String form) {
+  void directory_isReadAsMeant(String form) {
     assertThat(directory(form.formatted(DATA))).isEqualTo(DATA);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "zone | eu # west | has a comment",
+        "zone | “eu” | curly or unmatched quote",
+        "peers | a=h:1 ; the first | has a comment",
+        "data-directory | # none | has a comment"
+      })
+  void mistake_hasTheSameError(String name, String text, String reason) {
+    assertThat(error(StoreKind.RAFT, Map.of("replistore." + name, text))).contains(reason);
+  }
+
+  private static String error(StoreKind mode, Map<String, Object> source) {
+    return same(reader ->
+        catchThrowableOfType(InvalidConfigException.class, () -> reader.apply(mode, source))
+            .getMessage());
+  }
+
+  private static <T> T same(
+      Function<BiFunction<StoreKind, Map<String, Object>, Settings>, T> outcome) {
+    List<T> outcomes = READERS.stream().map(outcome).distinct().toList();
+    assertThat(outcomes).hasSize(1);
+    return outcomes.getFirst();
   }
 
   @Test
@@ -170,7 +190,8 @@ class BothReadersTest {
   }
 
   private static Object directory(String text) {
-    return spring(StoreKind.RAFT, Map.of(DIRECTORY, text)).values().get(DIRECTORY);
+    return same(
+        reader -> reader.apply(StoreKind.RAFT, Map.of(DIRECTORY, text)).values().get(DIRECTORY));
   }
 
   /** Otherwise a rolling upgrade would have two leaders. */
