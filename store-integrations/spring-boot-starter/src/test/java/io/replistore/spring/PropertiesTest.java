@@ -239,9 +239,9 @@ class PropertiesTest {
           rocks-db-memory-bytes | 1MB         | at least
           tls.bundle       | store            | spring.ssl.bundle
           data-directory   | /data/${POD_NAME} | placeholder
-          data-directory   | ~/data           | ${user.home}
-          restore-from     | ~/backups        | ${user.home}
-          backup.directory | ~/backups        | ${user.home}
+          data-directory   | ~/data           | $HOME
+          restore-from     | ~/backups        | $HOME
+          backup.directory | ~/backups        | $HOME
           member           | node a           | letters
           cluster          | my.app           | letter
           address          | 127.0.0.1        | host:port

@@ -52,6 +52,7 @@ public final class SettingsReader {
     Options.of(mode)
         .filter(option -> option.format() != Format.SPRING)
         .forEach(option -> known.put(option.property(), option.format()));
+    known.put("replistore.cluster", Format.TEXT); // As under Spring, a client accepts it.
   }
 
   /** Reads the file, if there is one, and then the sources; the last non-empty value wins. */
@@ -201,10 +202,8 @@ public final class SettingsReader {
             .findFirst();
     boolean isMode =
         Names.distance(name, "replistore.mode") == 0 && text.equalsIgnoreCase(mode.name());
-    if (isMode
-        || Names.distance(name, "replistore.cluster") == 0
-        || (row.isPresent() && text.isEmpty())) {
-      return; // As under Spring, a client accepts a cluster name, and an empty value is unset.
+    if (isMode || (row.isPresent() && text.isEmpty())) {
+      return; // As under Spring, an empty value is unset.
     }
     String reason = row.map(this::whyUnread).orElseGet(() -> Typos.reason(name, closest));
     boolean isItem = row.filter(option -> known.containsKey(option.property())).isPresent();
@@ -269,7 +268,7 @@ public final class SettingsReader {
 
   private static String normalize(Format format, String name, String written, String place) {
     String text = ValueFormats.unquote(written);
-    requireExpanded(name, withoutCredentials(name, text));
+    ValueFormats.requireExpanded(name, withoutCredentials(name, text));
     return format.normalize(name, written, place);
   }
 
@@ -280,14 +279,5 @@ public final class SettingsReader {
 
   static String withoutCredentials(String name, String text) {
     return name.endsWith("endpoints") ? Typos.withoutCredentials(text) : text;
-  }
-
-  private static void requireExpanded(String name, String text) {
-    if (text.contains("${") || text.contains("$(")) {
-      throw new InvalidConfigException(
-          name,
-          text,
-          "has an unresolved placeholder; write the value, or set it in the environment");
-    }
   }
 }

@@ -4,6 +4,7 @@ import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.internal.Log;
 import io.replistore.api.internal.TypedText;
 import io.replistore.core.internal.common.log.Slf4jLog;
+import java.io.File;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -67,6 +68,19 @@ public final class ValueFormats {
     }
     if (text.matches("[“”‘’„].*|\"[^\"]*|'[^']*")) {
       throw new InvalidConfigException(name, text, "has a curly or unmatched quote; remove it");
+    }
+  }
+
+  /** Rejects what Spring, Kubernetes or a shell should have expanded. */
+  public static void requireExpanded(String name, String text) {
+    // The starter used to accept $(NAME), so a member may have its data under that name.
+    if (text.contains("${") || (text.contains("$(") && !new File(text).exists())) {
+      throw new InvalidConfigException(
+          name, text, "has an unresolved placeholder; define it, or write the value");
+    }
+    if (text.startsWith("~")) {
+      throw new InvalidConfigException(
+          name, text, "starts with ~, which only a shell expands; write a plain path, or $HOME");
     }
   }
 

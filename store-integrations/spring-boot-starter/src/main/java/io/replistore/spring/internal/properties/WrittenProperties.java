@@ -3,6 +3,7 @@ package io.replistore.spring.internal.properties;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.core.internal.common.settings.Settings;
 import io.replistore.core.internal.common.settings.StoreKind;
+import io.replistore.core.internal.common.settings.ValueFormats;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,16 +25,8 @@ public record WrittenProperties(ReplistoreProperties bound, Map<String, String> 
    */
   public void requireExpanded(String... prefixes) {
     texts.forEach((property, text) -> {
-      if (List.of(prefixes).stream().noneMatch(property::startsWith)) {
-        return;
-      }
-      if (text.contains("${")) {
-        throw new InvalidConfigException(
-            property, text, "has an unresolved placeholder; define it or give it a default");
-      }
-      if (text.startsWith("~")) {
-        throw new InvalidConfigException(
-            property, text, "starts with ~, which only a shell expands; use ${user.home}");
+      if (List.of(prefixes).stream().anyMatch(property::startsWith)) {
+        ValueFormats.requireExpanded(property, text);
       }
     });
   }

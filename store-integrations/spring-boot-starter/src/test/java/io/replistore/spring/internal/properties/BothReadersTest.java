@@ -80,7 +80,9 @@ class BothReadersTest {
             isVariable
                 ? new SystemEnvironmentPropertySource("systemEnvironment", source)
                 : new MapPropertySource("file", source));
-    return PropertyReader.read(environment).settings();
+    WrittenProperties written = PropertyReader.read(environment);
+    written.requireExpanded("replistore.");
+    return written.settings();
   }
 
   private static List<String> spellings(String name) {
@@ -153,6 +155,10 @@ class BothReadersTest {
         "zone | eu # west | has a comment",
         "zone | “eu” | curly or unmatched quote",
         "peers | a=h:1 ; the first | has a comment",
+        "zone | ${ZONE} | unresolved placeholder",
+        "zone | ~ | only a shell expands",
+        "data-directory | /data/$(POD_NAME) | unresolved placeholder",
+        "data-directory | ~/data | only a shell expands",
         "data-directory | # none | has a comment"
       })
   void mistake_hasTheSameError(String name, String text, String reason) {
@@ -182,6 +188,14 @@ class BothReadersTest {
 
     Files.move(literal.resolve("IDENTITY"), meant.resolve("IDENTITY"));
     assertThat(directory(literal.toString())).isEqualTo(meant);
+  }
+
+  @Test
+  void directory_thatExistsWithAPlaceholderOfKubernetes_isKept(@TempDir Path folder)
+      throws IOException {
+    Path literal = Files.createDirectory(folder.resolve("$(POD_NAME)"));
+
+    assertThat(directory(literal.toString())).isEqualTo(literal);
   }
 
   @Test
