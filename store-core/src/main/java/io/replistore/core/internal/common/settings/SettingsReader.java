@@ -28,11 +28,6 @@ public final class SettingsReader {
   private static final Pattern OWN_NAME =
       Pattern.compile("(?i)\\P{ASCII}*\\h*(replistore[._]\\P{Cc}*)");
 
-  /** What Kubernetes defines for a service whose name starts with "replistore". */
-  private static final Pattern SERVICE_LINK =
-      Pattern.compile(
-          "[A-Z0-9_]+_(SERVICE_(HOST|PORT)|PORT_\\d+_(TCP|UDP|SCTP)|PORT=(tcp|udp|sctp)://).*");
-
   /** An entry of a list that is written as a map. A number would be an index under Spring. */
   private static final Pattern MEMBER =
       Pattern.compile("(replistore\\.\\w+)\\.(?!\\d+$)([\\w.-]+)");
@@ -182,7 +177,7 @@ public final class SettingsReader {
     Map<String, String> own = new TreeMap<>();
     all.forEach((key, value) -> {
       Matcher name = OWN_NAME.matcher(String.valueOf(key));
-      if (name.matches() && !SERVICE_LINK.matcher(key + "=" + value).matches()) {
+      if (name.matches() && !Typos.isServiceLink(String.valueOf(key), value)) {
         own.put(
             name.group(1),
             value instanceof Collection<?> items

@@ -8,6 +8,7 @@ import io.replistore.core.internal.common.log.Slf4jLog;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Judges an unknown property. Its value is never shown, because it may be a secret. */
 public final class Typos {
@@ -26,7 +27,16 @@ public final class Typos {
       Pattern.compile(
           "(?i)replistore([._](client|gateway))?[._]tls[._](?!service[._]|port([._]|$))");
 
+  private static final Pattern SERVICE_LINK =
+      Pattern.compile(
+          "[A-Z0-9_]+_(SERVICE_(HOST|PORT)|PORT_\\d+_(TCP|UDP|SCTP)|PORT=(tcp|udp|sctp)://).*");
+
   private Typos() {}
+
+  /** Whether Kubernetes defines this variable for a service, such as replistore-peers. */
+  public static boolean isServiceLink(String variable, @Nullable Object value) {
+    return SERVICE_LINK.matcher(variable + "=" + value).matches();
+  }
 
   public static String closest(String name, Collection<String> known) {
     String start = name.substring(0, Math.min(name.length(), NAME_CHARS_MAX));

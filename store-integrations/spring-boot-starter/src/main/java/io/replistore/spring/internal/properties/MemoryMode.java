@@ -6,10 +6,8 @@ import io.replistore.core.internal.common.settings.Options;
 import io.replistore.core.internal.common.settings.StoreKind;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.StreamSupport;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
-import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.PropertySource;
 
@@ -34,12 +32,9 @@ public final class MemoryMode {
    * from the environment or the system properties, which rank above its files.
    */
   public static void requireNotOverridden(Environment environment) {
-    List<ConfigurationPropertySource> sources =
-        StreamSupport.stream(ConfigurationPropertySources.get(environment).spliterator(), false)
-            .toList();
-    boolean isTest = sources.stream().map(MemoryMode::nameOf).anyMatch(TEST_SOURCE::equals);
     PropertyReader reader = new PropertyReader(environment);
-    for (ConfigurationPropertySource source : sources) {
+    boolean isTest = reader.sources.stream().map(MemoryMode::nameOf).anyMatch(TEST_SOURCE::equals);
+    for (ConfigurationPropertySource source : reader.sources) {
       if (source.getConfigurationProperty(ConfigurationPropertyName.of(MODE)) != null) {
         return;
       }

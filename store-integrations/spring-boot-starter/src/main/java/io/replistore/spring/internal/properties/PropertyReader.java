@@ -18,9 +18,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.PropertySourcesPlaceholdersResolver;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName.Form;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
@@ -28,6 +30,7 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyS
 import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 import org.springframework.core.env.Environment;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.util.ReflectionUtils;
 import org.springframework.util.unit.DataSize;
 
@@ -40,13 +43,28 @@ public final class PropertyReader {
   static final String PREFIX = "replistore";
 
   private final Binder binder;
-  private final Iterable<ConfigurationPropertySource> sources;
+  final List<ConfigurationPropertySource> sources;
   private final Map<String, String> written = new HashMap<>();
   private final Map<String, Object> normalized = new HashMap<>();
 
   PropertyReader(Environment environment) {
-    binder = Binder.get(environment);
-    sources = ConfigurationPropertySources.get(environment);
+    sources =
+        StreamSupport.stream(ConfigurationPropertySources.get(environment).spliterator(), false)
+            .map(PropertyReader::withoutServiceLinks)
+            .toList();
+    binder = new Binder(sources, new PropertySourcesPlaceholdersResolver(environment));
+  }
+
+  private static ConfigurationPropertySource withoutServiceLinks(
+      ConfigurationPropertySource source) {
+    if (!(source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource variables)) {
+      return source;
+    }
+    return source.filter(name -> {
+      String variable = spelling(name, 0).replaceAll("[.-]", "_").toUpperCase(Locale.ROOT);
+      return !variable.startsWith("REPLISTORE_")
+          || !Typos.isServiceLink(variable, variables.getProperty(variable));
+    });
   }
 
   /**

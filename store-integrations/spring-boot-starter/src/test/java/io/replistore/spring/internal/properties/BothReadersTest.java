@@ -134,6 +134,22 @@ class BothReadersTest {
   }
 
   @Test
+  void serviceLinks_areIgnored() {
+    Map<String, Object> source =
+        Map.of(
+            "REPLISTORE_PEERS", "a=h:1",
+            "REPLISTORE_PEERS_SERVICE_HOST", "192.0.2.1",
+            "REPLISTORE_PEERS_PORT", "tcp://192.0.2.1:7400",
+            "REPLISTORE_PEERS_PORT_7400_TCP_PORT", "7400",
+            "REPLISTORE_BIND_PORT", "tcp://192.0.2.1:7400");
+
+    READERS.forEach(reader ->
+        assertThat(reader.apply(StoreKind.RAFT, source).texts())
+            .containsEntry("replistore.peers", "a=h:1")
+            .doesNotContainKey("replistore.bind-port"));
+  }
+
+  @Test
   void peers_asAMap_areAList() {
     Map<String, Object> source = Map.of("replistore.peers.a", "h:1", "replistore.peers.b", "'h:2'");
 
