@@ -320,6 +320,14 @@ class PropertiesTest {
   }
 
   @Test
+  void restoreFrom_nameOfAClassPathFolder_isInTheWorkingDirectory() {
+    set("restore-from", "io");
+
+    assertThat(config().restoreFrom().map(target -> ((BackupFolder) target).directory()))
+        .contains(Path.of("io"));
+  }
+
+  @Test
   void dataDirectory_dataIsInAClassPathFolder_isRejected() {
     set("data-directory", "data-of-0.2.0");
 

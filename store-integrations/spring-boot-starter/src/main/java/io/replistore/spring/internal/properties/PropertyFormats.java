@@ -44,7 +44,7 @@ public final class PropertyFormats {
     }
     if (type == Path.class) {
       // Certificates are only read, so they may well be on the class path.
-      return name.endsWith("directory") ? directory(name, text) : text;
+      return name.matches(".*(directory|restore-from)") ? directory(name, text) : text;
     }
     Object value = of(type).parse(name, text);
     return type == DataSize.class ? DataSize.ofBytes((Long) value) : value;
