@@ -4,7 +4,6 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.coordination.LeaderWorker;
 import io.replistore.api.coordination.QueueWorker;
 import io.replistore.api.coordination.ScheduledJob;
-import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.UnavailableException;
@@ -129,15 +128,9 @@ public final class RaftService implements AutoCloseable {
 
   private void scheduleBackups(Path folder, Settings settings) {
     Optional<Duration> every = settings.get("backup.every", Duration.class);
-    try {
-      store
-          .maintenance()
-          .scheduleBackups(new BackupFolder(folder), o -> every.map(o::every).orElse(o));
-    } catch (InvalidArgumentException | InvalidConfigException e) {
-      String name = "replistore.backup.every";
-      throw new InvalidConfigException(
-          name, settings.texts().getOrDefault(name, ""), "is invalid (" + e.getMessage() + ")");
-    }
+    store
+        .maintenance()
+        .scheduleBackups(new BackupFolder(folder), o -> every.map(o::every).orElse(o));
   }
 
   /** The member's store. Closing the service closes it. */

@@ -153,13 +153,11 @@ public final class RemoteStoreConfig {
       return this;
     }
 
-    /** Sets the timeout of requests that have none of their own. The default is 5 s. */
+    /**
+     * Sets the timeout of requests that have none of their own. From 1 ms to 1 day; default 5 s.
+     */
     public Builder requestTimeout(Duration timeout) {
-      if (timeout.isNegative() || timeout.isZero() || timeout.compareTo(Duration.ofDays(1)) > 0) {
-        throw new InvalidConfigException(
-            "requestTimeout", timeout.toString(), "must be positive and at most a day");
-      }
-      requestTimeout = timeout;
+      requestTimeout = Objects.requireNonNull(timeout, "timeout");
       return this;
     }
 
@@ -209,6 +207,11 @@ public final class RemoteStoreConfig {
     private RemoteStoreConfig validated() {
       if (endpoints.isEmpty()) {
         throw new InvalidConfigException("endpoints", "[]", "must name at least one server");
+      }
+      if (requestTimeout.compareTo(Duration.ofMillis(1)) < 0
+          || requestTimeout.compareTo(Duration.ofDays(1)) > 0) {
+        throw new InvalidConfigException(
+            "requestTimeout", requestTimeout.toString(), "must be from PT0.001S to PT24H");
       }
       boolean isEncrypted =
           tls.isPresent() || endpoints.stream().anyMatch(url -> url.scheme().equals("https"));

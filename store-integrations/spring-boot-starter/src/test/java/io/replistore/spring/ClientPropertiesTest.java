@@ -53,7 +53,7 @@ class ClientPropertiesTest {
           gateway.enabled         | true             | is a property of a member
           tls.trusted-ca         | ca.pem           | use replistore.client.tls.trusted-ca
           plaintext-allowed       | true             | use replistore.client.plaintext-allowed
-          client.endpoints        | ''               | must be set
+          client.endpoints        | ''               | must name at least one server
           client.endpoints        | ${ENDPOINTS}     | unresolved placeholder
           client.endpoints        | 127.0.0.1:99999  | must each be host:port
           client.endpoints        | store.invalid    | replistore.client.plaintext-allowed=true
@@ -64,7 +64,7 @@ class ClientPropertiesTest {
           member                  | no name          | no name
           session-ttl             | 1s               | lease TTL
           session-safety-margin   | 8s               | at most 7.5 s
-          request-timeout         | 2d               | at most a day
+          request-timeout         | 2d               | to PT24H
           memory-bytes            | 2MB              | must be at least
           """)
   void invalidProperty_isNamed(String property, String value, String reason) {

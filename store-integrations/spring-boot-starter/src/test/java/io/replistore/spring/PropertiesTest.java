@@ -208,6 +208,8 @@ class PropertiesTest {
           """
           backup.every     | 60               | 60 milliseconds; write 60s
           backup.every     | 60ms             | at least 100ms
+          backup.every     | 366d             | at most 365d
+          config.history-versions | 101       | 100
           history          | 24               | 24 milliseconds
           history          | -1h              | negative
           history          | a day            | such as 500ms

@@ -233,7 +233,7 @@ class ReplistoreAutoConfigurationTest {
   @Test
   void raftMode_withoutAnAddress_reportsWhatToSet() {
     RUNNER
-        .withPropertyValues("replistore.member=node-a")
+        .withPropertyValues("replistore.member=node-a", "replistore.data-directory=" + directory)
         .run(context -> {
           assertThat(context).hasFailed();
           FailureAnalysis analysis =

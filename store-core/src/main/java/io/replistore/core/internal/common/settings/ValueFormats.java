@@ -97,8 +97,9 @@ public final class ValueFormats {
     if (NUMBER.matcher(text).matches() && !value.isZero()) {
       value = withoutUnit(name, text, value);
     }
-    if (name.equals(BACKUP_EVERY) && value.compareTo(BACKUP_EVERY_MIN) < 0) {
-      throw new InvalidConfigException(name, text, "must be at least 100ms; the default is 1h");
+    if (name.equals(BACKUP_EVERY)
+        && (value.compareTo(BACKUP_EVERY_MIN) < 0 || value.compareTo(Duration.ofDays(365)) > 0)) {
+      throw new InvalidConfigException(name, text, "must be at least 100ms and at most 365d");
     }
     return value;
   }

@@ -88,6 +88,7 @@ public final class PropertyReader {
     ReplistoreProperties properties =
         new Binder(new MapConfigurationPropertySource(reader.normalized))
             .bindOrCreate(PREFIX, ReplistoreProperties.class);
+    properties.config().options();
     return new WrittenProperties(properties, reader.written);
   }
 

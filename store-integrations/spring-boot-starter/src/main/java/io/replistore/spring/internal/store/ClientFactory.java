@@ -31,7 +31,7 @@ final class ClientFactory {
       Optional<Supplier<SSLContext>> bundle = bundles.forClient(SECTION, tls);
       RemoteStoreConfig.Builder config = newConfig(written);
       bundle.map(ClientTls::contexts).ifPresent(config::tls);
-      ReplicatedStore store = RemoteStore.open(config.build());
+      ReplicatedStore store = RemoteStore.open(written.settings().translating(config::build));
       // By itself, a client only monitors certificates from files.
       bundle.ifPresent(contexts ->
           MonitoringExtensions.of(store.monitoring()).monitorCertificates("client", contexts));
@@ -42,11 +42,6 @@ final class ClientFactory {
   }
 
   private static RemoteStoreConfig.Builder newConfig(WrittenProperties written) {
-    ReplistoreProperties.Client client = written.bound().client();
-    if (client.endpoints().isEmpty()) {
-      throw new InvalidConfigException(
-          SECTION + "endpoints", "", "must be set if replistore.mode is \"client\"");
-    }
     RemoteStoreConfig.Builder config = RemoteStoreConfig.builder();
     new ClientOptions(config::user, config::tls).apply(written.settings());
     return written.settings().applyTo(RemoteStoreConfig.Builder.class, config, StoreLimits.DEFAULT);

@@ -15,7 +15,6 @@ import io.replistore.spring.internal.properties.ReplistoreProperties;
 import io.replistore.spring.internal.properties.WrittenProperties;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Configures a member. Not a bean, because Spring would load the optional {@code store-raft}. */
 public final class MemberFactory {
@@ -47,7 +46,7 @@ public final class MemberFactory {
     try {
       RaftStoreConfig.Builder builder = newConfig();
       customizers.forEach(customizer -> customizer.customize(builder));
-      RaftStoreConfig config = builder.build();
+      RaftStoreConfig config = written.settings().translating(builder::build);
       written.settings().requireOthers(config.voters().orElse(1), config.peers().size());
       return config;
     } catch (InvalidConfigException e) {
@@ -68,14 +67,6 @@ public final class MemberFactory {
   }
 
   private RaftStoreConfig.Builder newConfig() {
-    // With discovery, the member name and address default to those of the host.
-    if (properties.discover() == null) {
-      required("replistore.member", properties.member());
-      if (properties.peers().isEmpty()) {
-        required("replistore.address", properties.address());
-      }
-    }
-    required("replistore.data-directory", properties.dataDirectory());
     RaftStoreConfig.Builder config =
         RaftStoreConfig.builder()
             .clusterName(applicationName)
@@ -93,12 +84,5 @@ public final class MemberFactory {
     new MemberOptions(config::discover, config::alsoBind, config::tls, config::restoreFrom)
         .apply(written.settings());
     return written.settings().applyTo(RaftStoreConfig.Builder.class, config, StoreLimits.DEFAULT);
-  }
-
-  private static void required(String property, @Nullable Object value) {
-    if (value == null) {
-      throw new InvalidConfigException(
-          property, "", "must be set, unless replistore.mode is \"memory\"");
-    }
   }
 }
