@@ -1,10 +1,10 @@
 package io.replistore.raft;
 
 import io.replistore.api.error.InvalidConfigException;
+import io.replistore.api.internal.Utf8Text;
 import io.replistore.core.internal.common.util.HostNames;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -73,8 +73,11 @@ public interface Discovery {
   static Discovery file(Path path) {
     return (BuiltInDiscovery)
         () ->
-            Files.readAllLines(path).stream()
-                .map(line -> line.replace("\uFEFF", "").strip())
+            Utf8Text.read(path, 4 << 20)
+                .filter(text -> !Utf8Text.isGarbled(text))
+                .orElseThrow(() -> new IOException(path + " must be at most 4 MiB of UTF-8"))
+                .lines()
+                .map(String::strip)
                 .filter(line -> !line.isEmpty() && !line.startsWith("#"))
                 .toList();
   }

@@ -476,12 +476,11 @@ public final class RaftStoreConfig {
     /**
      * Like {@link #settings(Map...)}, with a properties file as the first source.
      *
-     * <p>The file is UTF-8, ISO 8859-1, or UTF-16 with a byte order mark, and has at most 4 MiB. A
-     * line may start with {@code export}. These lines are not read, and each is logged with its
-     * number: the rest of a list whose line does not end with a backslash, a YAML or INI section,
-     * and an indented {@code export}, unless that turns on {@code never-bootstraps}. If such a line
-     * has {@code peers}, {@code join} or {@code discover}, a member without data fails instead of
-     * bootstrapping a cluster of one.
+     * <p>The file is UTF-8, and has at most 4 MiB. A line may start with {@code export}. These
+     * lines are not read, and each is logged with its number: the rest of a list whose line does
+     * not end with a backslash, a YAML or INI section, and an indented {@code export}, unless that
+     * turns on {@code never-bootstraps}. If such a line has {@code peers}, {@code join} or {@code
+     * discover}, a member without data fails instead of bootstrapping a cluster of one.
      *
      * @throws InvalidConfigException also if the file cannot be read, or if a property follows a
      *     line that ends with a backslash. If the property is indented and the backslash follows a

@@ -3,12 +3,12 @@ package io.replistore.raft;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.internal.OpenGateway;
+import io.replistore.api.internal.Utf8Text;
 import io.replistore.core.internal.common.settings.Settings;
 import io.replistore.core.internal.common.settings.Typos;
 import io.replistore.raft.internal.MemberOptions;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -70,12 +70,12 @@ final class ServiceGateway {
   private static String password(Path file) {
     String found;
     try {
-      String text = Files.size(file) > PASSWORD_BYTES_MAX ? "" : Files.readString(file);
-      String password = text.replaceFirst("^\uFEFF", "").replaceFirst("[\r\n]+\\z", "");
-      if (password.lines().count() == 1 && !password.isBlank()) {
+      String password =
+          Utf8Text.read(file, PASSWORD_BYTES_MAX).orElse("").replaceFirst("[\r\n]+\\z", "");
+      if (password.lines().count() == 1 && !password.isBlank() && !Utf8Text.isGarbled(password)) {
         return password;
       }
-      found = "it is empty, too large, or has several lines";
+      found = "it is empty, too large, in another encoding, or has several lines";
     } catch (IOException e) {
       found = e.getClass().getSimpleName();
     }

@@ -102,13 +102,30 @@ class BuilderSettingsTest {
         .hasMessageContainingAll("REPLISTORE_TLS_AUTHORITIES", "is not a known property");
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-  void file_withByteOrderMarkQuotesAndBlanks_meansTheSame(String charset) throws IOException {
+  @Test
+  void file_withByteOrderMarkQuotesAndBlanks_meansTheSame() throws IOException {
     String text = "\uFEFF" + FILE.replaceAll("=(.*)\n", " = \"$1\" \t\r\n");
-    Path file = Files.write(folder.resolve("windows.properties"), text.getBytes(charset));
 
-    assertThat(RaftStoreConfig.builder().settings(file).build()).hasToString(read("").toString());
+    assertThat(read(text, "UTF-8")).hasToString(read("").toString());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-16", "UTF-16LE", "ISO-8859-1"})
+  void file_inAnotherEncoding_isRejected(String charset) {
+    assertThatThrownBy(() -> read(FILE + "replistore.data-directory=données", charset))
+        .isInstanceOf(InvalidConfigException.class)
+        .hasMessageContaining("is not in UTF-8");
+  }
+
+  @Test
+  void file_withLatin1OnlyInOtherLines_isRead() throws IOException {
+    assertThat(read("# für Zürich\ncity=Zürich\n" + FILE, "ISO-8859-1"))
+        .hasToString(read("").toString());
+  }
+
+  private RaftStoreConfig read(String text, String charset) throws IOException {
+    Path file = Files.write(folder.resolve("encoded.properties"), text.getBytes(charset));
+    return RaftStoreConfig.builder().settings(file).build();
   }
 
   @ParameterizedTest

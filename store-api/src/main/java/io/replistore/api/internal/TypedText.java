@@ -19,7 +19,7 @@ public final class TypedText {
 
   /** Removes what editors and shells add: white space around the value, and a byte order mark. */
   private static String stripped(String text) {
-    return (text.startsWith("\uFEFF") ? text.substring(1) : text).strip();
+    return Utf8Text.withoutMark(text).strip();
   }
 
   private static String normalized(String text) {

@@ -1,12 +1,8 @@
 package io.replistore.server;
 
-import java.io.ByteArrayInputStream;
+import io.replistore.api.internal.Utf8Text;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.StringReader;
-import java.io.StringWriter;
-import java.nio.charset.CharacterCodingException;
-import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -23,7 +19,6 @@ import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.parser.ParserImpl;
 import org.yaml.snakeyaml.reader.ReaderException;
 import org.yaml.snakeyaml.reader.StreamReader;
-import org.yaml.snakeyaml.reader.UnicodeReader;
 import org.yaml.snakeyaml.resolver.Resolver;
 
 /**
@@ -69,27 +64,20 @@ final class YamlFile {
   }
 
   private String text() {
-    StringWriter text = new StringWriter();
-    try (InputStream in = Files.newInputStream(Path.of(file))) {
-      byte[] bytes = in.readNBytes(BYTES_MAX + 1);
-      if (bytes.length > BYTES_MAX) {
-        throw new UsageException(file + " exceeds the limit of 1 MiB for a configuration file");
-      }
-      // Honors a byte order mark.
-      new UnicodeReader(new ByteArrayInputStream(bytes)).transferTo(text);
-    } catch (CharacterCodingException e) {
-      throw notUtf8();
+    String text;
+    try {
+      text =
+          Utf8Text.read(Path.of(file), BYTES_MAX)
+              .orElseThrow(() ->
+                  new UsageException(
+                      file + " exceeds the limit of 1 MiB for a configuration file"));
     } catch (IOException | InvalidPathException e) {
       throw new UsageException("cannot read the configuration file: " + e);
     }
-    if (text.toString().indexOf(0) >= 0) {
-      throw notUtf8(); // UTF-16 without a byte order mark
+    if (Utf8Text.isGarbled(text)) {
+      throw new UsageException(file + " is not in UTF-8; save it in that encoding");
     }
-    return text.toString().replaceAll("\r\n?", "\n");
-  }
-
-  private UsageException notUtf8() {
-    return new UsageException(file + " is not in UTF-8; save it in that encoding");
+    return text.replaceAll("\r\n?", "\n");
   }
 
   private Optional<Node> parse(String text) {

@@ -44,10 +44,11 @@ class ConfigFileTest {
   }
 
   @Test
-  void read_utf16WithAMark_isDecoded() throws IOException {
+  void read_utf16_isRejected() throws IOException {
     Path file = Files.writeString(directory.resolve("etcd.yml"), "name: é", UTF_16);
 
-    assertThat(ConfigFile.read(file.toString()).values()).containsOnly(entry("name", "é"));
+    assertThatThrownBy(() -> ConfigFile.read(file.toString()))
+        .hasMessageContaining("is not in UTF-8");
   }
 
   @Test

@@ -2,13 +2,9 @@ package io.replistore.core.internal.common.settings;
 
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.internal.Names;
+import io.replistore.api.internal.Utf8Text;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.StringReader;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -40,15 +36,17 @@ record SettingsFile(Properties properties, SettingsLines lines) {
 
   /** The {@code overrides} only help to recognize the lines that are not read. */
   static SettingsFile read(Path file, Map<?, ?>... overrides) {
-    try (InputStream in = Files.newInputStream(file)) {
-      byte[] bytes = in.readNBytes(BYTES_MAX + 1);
-      if (bytes.length > BYTES_MAX) {
-        throw new InvalidConfigException(
-            "settings",
-            file.toAbsolutePath().toString(),
-            "must be a properties file of at most 4 MiB");
+    try {
+      String text =
+          Utf8Text.read(file, BYTES_MAX)
+              .orElseThrow(() -> invalid(file, "must be a properties file of at most 4 MiB"))
+              .replaceAll("(?m)^export ", "");
+      if (text.contains("\0")
+          || text.lines()
+              .anyMatch(
+                  line -> line.matches("(?i)\\s*replistore[._].*") && Utf8Text.isGarbled(line))) {
+        throw invalid(file, "is not in UTF-8; save it in that encoding");
       }
-      String text = decode(bytes).replaceAll("(?m)^\uFEFF?(export )?", "");
       if (load(text).keySet().stream().noneMatch(SettingsFile::isNeverBootstraps)) {
         text = NEVER_BOOTSTRAPS.matcher(text).replaceFirst("");
       }
@@ -109,14 +107,7 @@ record SettingsFile(Properties properties, SettingsLines lines) {
     return properties;
   }
 
-  private static String decode(byte[] bytes) {
-    if (bytes.length > 0 && (bytes[0] == (byte) 0xFF || bytes[0] == (byte) 0xFE)) {
-      return new String(bytes, StandardCharsets.UTF_16);
-    }
-    try {
-      return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-    } catch (CharacterCodingException e) {
-      return new String(bytes, StandardCharsets.ISO_8859_1); // the format's original encoding
-    }
+  private static InvalidConfigException invalid(Path file, String reason) {
+    return new InvalidConfigException("settings", file.toAbsolutePath().toString(), reason);
   }
 }

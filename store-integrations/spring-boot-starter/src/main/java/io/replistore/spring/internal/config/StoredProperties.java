@@ -5,6 +5,7 @@ import io.replistore.api.admin.ConfigSetting;
 import io.replistore.api.config.ConfigValues;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.internal.Log;
+import io.replistore.api.internal.Utf8Text;
 import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.recipes.config.RejectionText;
 import io.replistore.core.internal.recipes.config.TrackedValues;
@@ -63,7 +64,7 @@ final class StoredProperties {
   record Entry(String name, String property, Bytes value) {
     /** What the application receives: editors add a byte order mark, and echo adds a line break. */
     String text() {
-      String text = StringUtils.trimLeadingCharacter(value.utf8(), '\uFEFF');
+      String text = Utf8Text.withoutMark(value.utf8());
       return SINGLE_LINE.matcher(text).replaceFirst("$1");
     }
   }
