@@ -14,7 +14,6 @@ import io.replistore.core.internal.common.util.HostPort;
 import io.replistore.core.internal.frontend.StoreSettings;
 import io.replistore.raft.internal.MemberOptions;
 import io.replistore.raft.internal.common.identity.RecoveryPoint;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -476,15 +475,12 @@ public final class RaftStoreConfig {
     /**
      * Like {@link #settings(Map...)}, with a properties file as the first source.
      *
-     * <p>The file is UTF-8, and has at most 4 MiB. A line may start with {@code export}. These
-     * lines are not read, and each is logged with its number: the rest of a list whose line does
-     * not end with a backslash, a YAML or INI section, and an indented {@code export}, unless that
-     * turns on {@code never-bootstraps}. If such a line has {@code peers}, {@code join} or {@code
-     * discover}, a member without data fails instead of bootstrapping a cluster of one.
+     * <p>The file is UTF-8, has at most 4 MiB, and may hold other properties too. A line may start
+     * with {@code export}.
      *
-     * @throws InvalidConfigException also if the file cannot be read, or if a property follows a
-     *     line that ends with a backslash. If the property is indented and the backslash follows a
-     *     separator, it counts as part of that line's value, and is logged like the lines above
+     * @throws InvalidConfigException also if the file cannot be read, or if a line would not take
+     *     effect: the rest of a list whose line does not end with a backslash, a property after a
+     *     line that does, a YAML or INI section, or an indented {@code export}
      */
     public Builder settings(Path file, Map<?, ?>... overrides) {
       return apply(
@@ -1105,11 +1101,6 @@ public final class RaftStoreConfig {
       }
       RaftStoreConfig config = settings.translating(this::validated);
       settings.requireOthers(voters.orElse(1), config.peers().size());
-      if (config.peers().size() == 1
-          && !neverBootstraps
-          && !Files.exists(config.dataDirectory().resolve("IDENTITY"))) {
-        settings.requireOthersRead();
-      }
       return config;
     }
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Files that are not quite properties files, and the members that already run with them. */
+/** Files that are not quite properties files. */
 class SettingsFileTest {
   private static final String A = "a=127.0.0.1:1";
   private static final String B = "b=127.0.0.1:2";
@@ -52,41 +52,25 @@ class SettingsFileTest {
         PEERS + "\na=10.0.0.1:9000\n,b=10.0.0.2:9000",
         PEERS + "\n" + A + "\n" + B + "\nreplistore.address=127.0.0.1:1",
         "replistore.peers:\n- " + A + "\n- " + B,
-        "replistore:\n  peers: " + A + "," + B,
+        "---\nreplistore:\n  peers: " + A + "," + B,
         PEERS + A + ",\n  " + B + " # the second",
         PEERS + A + "\n," + B,
         "replistore.peers:\n  a: 127.0.0.1:1\n  b: 127.0.0.1:2",
         "\nreplistore: {peers: \"" + A + "," + B + "\"}",
         "\n  export replistore.peers.b=127.0.0.1:2",
-        "[replistore]\npeers = " + A + "," + B,
+        "\n[replistore]\npeers = " + A + "," + B,
         "#!/bin/sh\n  export REPLISTORE_PEERS=" + A + "," + B,
+        "\n\texport REPLISTORE_NEVER_BOOTSTRAPS=true",
+        "\nset REPLISTORE_ZONE=eu",
+        "\n$env:REPLISTORE_ZONE = 'eu'",
+        "\n\"replistore.zone\"=eu",
+        "replistore.join=\nnode-a=10.0.0.1:7400",
         "ENV MODE=fast \\\n    REPLISTORE_PEERS=" + A + "," + B
       })
-  void unreadPeers_bootstrapNoClusterOfOne_butAMemberWithDataKeepsItsOwn(String text)
-      throws IOException {
+  void lineThatWouldNotBeRead_isRejected(String text) {
     assertThatThrownBy(() -> read(text))
         .isInstanceOf(InvalidConfigException.class)
-        .hasMessageContainingAll("replistore.peers", "line 2 of");
-    assertThat(read(text, Map.of("REPLISTORE_PEERS", A)).peers()).hasSize(1);
-
-    Files.createFile(folder.resolve("IDENTITY"));
-    assertThat(read(text).peers()).hasSize(1);
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"node-a=10.0.0.1:7400", "node-a=10.0.0.1:1"})
-  void unreadJoin_withTheUsualOrTheOwnPort_bootstrapsNoCluster(String item) {
-    assertThatThrownBy(
-            () -> read("replistore.join=\n" + item, Map.of("REPLISTORE_ADDRESS", "127.0.0.1:1")))
-        .isInstanceOf(InvalidConfigException.class)
-        .hasMessageContainingAll("replistore.join", "line 2 of");
-  }
-
-  /** With all three names, b and c could bootstrap a second cluster while a restarts. */
-  @Test
-  void memberInAnUnreadLine_stillDoesNotStart() {
-    assertThatThrownBy(() -> read(PEERS + B + ",\n  " + A))
-        .hasMessageContainingAll("must contain self", "line 2 of");
+        .hasMessageContaining("line 2 of");
   }
 
   @ParameterizedTest
@@ -94,18 +78,13 @@ class SettingsFileTest {
       strings = {
         PEERS + A + ",\ndb.address=127.0.0.1:5432",
         PEERS + A + "\ndb=127.0.0.1:5432",
-        PEERS + "\nlisten=127.0.0.1:8080",
-        PEERS + "\nlisten=127.0.0.1:8080\ndb=127.0.0.1:5432",
+        PEERS + "\n\nlisten=127.0.0.1:8080",
         PEERS + "\ndb.primary=db1:5432\ndb.replica=db2:5432",
-        PEERS + "\nbrokers=kafka-1:9092,kafka-2:9092",
         "replistore.join=\n\n# the web server\nport:8080",
         "REPLISTORE_PEERS=\n\n# the cache\nREDIS_URL=redis://localhost:6379",
-        "  export REPLISTORE_DATA_DIRECTORY=other\n  export REPLISTORE_VOTERS=2",
-        "  export REPLISTORE_NEVER_BOOTSTRAPS=maybe",
-        "REPLISTORE_NEVER_BOOTSTRAPS=false\n  export REPLISTORE_NEVER_BOOTSTRAPS=true",
-        "replistore:\n  data-directory: other\n  unknown: 1\nother:\n  peers: 3"
+        "; replistore.zone=eu\ndatabase: replistore\nreplistore-ui.port=1"
       })
-  void fileThatWorked_keepsItsMeaning(String text) throws IOException {
+  void linesOfTheApplication_areIgnored(String text) throws IOException {
     assertThat(read(text)).hasToString(read("").toString());
   }
 
@@ -119,9 +98,7 @@ class SettingsFileTest {
         "replistore.zone=eu\\\n" + PEERS + A + "," + B,
         "log.dir=logs\\\nreplistore.client.password=sesame"
       })
-  void propertyAfterABackslash_isRejected_alsoIfTheMemberHasData(String text) throws IOException {
-    Files.createFile(folder.resolve("IDENTITY"));
-
+  void propertyAfterABackslash_isRejected(String text) {
     assertThatThrownBy(() -> read(text))
         .isInstanceOf(InvalidConfigException.class)
         .hasMessageContainingAll("line 2 of", "backslash at the end of line 1")
@@ -146,8 +123,7 @@ class SettingsFileTest {
         "log.dir=C:\\logs\\\n\n",
         "\\\n",
         "watched=server.port,\\\nreplistore.voters,\\\nreplistore.zone\n",
-        "levels=root=info,\\\nreplistore.raft=debug\n",
-        "child.environment=MODE=fast,\\\n  REPLISTORE_ZONE=eu\n"
+        "levels=root=info,\\\nreplistore.raft=debug\n"
       })
   void backslashThatSwallowsNoProperty_isAccepted(String before) throws IOException {
     assertThat(read(before + PEERS + A + ",\\\n  " + B))
@@ -171,11 +147,6 @@ class SettingsFileTest {
     assertThatThrownBy(() -> read(join + "\n" + PEERS + A)).hasMessageContaining("together");
     assertThatThrownBy(() -> read(join, Map.of("REPLISTORE_PEERS", A)))
         .hasMessageContaining("together");
-  }
-
-  @Test
-  void indentedExport_preventsABootstrap() throws IOException {
-    assertThat(read("\texport REPLISTORE_NEVER_BOOTSTRAPS=true\r\n").neverBootstraps()).isTrue();
   }
 
   @Test

@@ -146,7 +146,8 @@ public final class Options {
   /** Whether {@code name}, in any spelling, starts with the property or section of a row. */
   static boolean isInTable(String name) {
     String letters = Names.letters(name);
-    return TABLE.stream().anyMatch(row -> letters.startsWith(Names.letters(row.property())));
+    return !name.contains(",")
+        && TABLE.stream().anyMatch(row -> letters.startsWith(Names.letters(row.property())));
   }
 
   /** The properties that may have caused an error about the library's option {@code name}. */

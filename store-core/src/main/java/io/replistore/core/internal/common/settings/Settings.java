@@ -15,17 +15,8 @@ import java.util.stream.Stream;
  *
  * @param values each in the type of its {@link Format}
  * @param texts what the user wrote, even if it is empty, without secrets
- * @param unread for a property, the line of the file that was meant to set it, and the remedy
  */
-public record Settings(
-    StoreKind mode,
-    Map<String, Object> values,
-    Map<String, String> texts,
-    Map<String, String> unread) {
-  public Settings(StoreKind mode, Map<String, Object> values, Map<String, String> texts) {
-    this(mode, values, texts, Map.of());
-  }
-
+public record Settings(StoreKind mode, Map<String, Object> values, Map<String, String> texts) {
   /** The value of the property {@code replistore.<name>}. */
   public <T> Optional<T> get(String name, Class<T> type) {
     return Optional.ofNullable(values.get(Options.PREFIX + name)).map(type::cast);
@@ -53,20 +44,6 @@ public record Settings(
       }
     }
     return type.cast(result);
-  }
-
-  /** For a member without data that would bootstrap alone, although its file names others. */
-  public void requireOthersRead() {
-    for (String name : List.of("peers", "join", "discover")) {
-      String property = Options.PREFIX + name;
-      if (unread.containsKey(property)) {
-        throw new InvalidConfigException(
-            property,
-            texts.getOrDefault(property, ""),
-            "would let this member bootstrap a cluster of its own, because "
-                + unread.get(property));
-      }
-    }
   }
 
   /** With a variable that was not filled in, each instance would bootstrap its own cluster. */
@@ -140,12 +117,9 @@ public record Settings(
   private InvalidConfigException restated(
       InvalidConfigException failure, String property, String text, String reason) {
     boolean isPart = !text.equals(failure.value()) && text.contains(failure.value());
-    String hint = unread.containsKey(property) ? " (" + unread.get(property) + ")" : "";
     InvalidConfigException restated =
         new InvalidConfigException(
-            property,
-            text,
-            (isPart ? "has \"" + failure.value() + "\", which " + reason : reason) + hint);
+            property, text, isPart ? "has \"" + failure.value() + "\", which " + reason : reason);
     restated.setStackTrace(failure.getStackTrace());
     return restated;
   }

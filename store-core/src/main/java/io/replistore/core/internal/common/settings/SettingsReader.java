@@ -17,7 +17,6 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads {@link Settings} without Spring. Names match regardless of case and separators. */
@@ -39,8 +38,6 @@ public final class SettingsReader {
 
   /** The line of each value that comes from the file. */
   private final Map<String, String> places = new HashMap<>();
-
-  private final Map<String, String> unread = new TreeMap<>();
 
   private SettingsReader(StoreKind mode) {
     this.mode = mode;
@@ -64,28 +61,13 @@ public final class SettingsReader {
 
   private static Settings read(SettingsReader reader, @Nullable Path file, Map<?, ?>[] sources) {
     if (file != null) {
-      reader.add(SettingsFile.read(file, sources));
+      SettingsFile read = SettingsFile.read(file);
+      reader.add(read.values(), true, name -> read.places().getOrDefault(name, ""));
     }
     for (Map<?, ?> source : sources) {
       reader.add(source, false, name -> "");
     }
     return reader.parse();
-  }
-
-  private void add(SettingsFile file) {
-    file.lines().unread().values().forEach(line -> log.warn("{}", line));
-    add(file.properties(), true, file.lines()::placeOf);
-    file.lines()
-        .unread()
-        .forEach((name, line) ->
-            propertyOf(name)
-                .or(() -> listOf(name))
-                .ifPresent(property -> unread.put(property, line)));
-  }
-
-  /** The list of which {@code name} is an entry, as in {@code replistore.peers.a}. */
-  private static Optional<String> listOf(String name) {
-    return Options.MEMBER_LISTS.stream().filter(list -> name.startsWith(list + ".")).findAny();
   }
 
   private Optional<String> propertyOf(String name) {
@@ -96,6 +78,7 @@ public final class SettingsReader {
   private void add(Map<?, ?> source, boolean isFile, UnaryOperator<String> placeOf) {
     Map<String, String> set = new HashMap<>();
     Map<String, String> unknown = new TreeMap<>();
+    Map<String, String> spellings = new HashMap<>();
     withMapsAsLists(ownEntries(source))
         .forEach((name, text) -> {
           Optional<String> property = propertyOf(name);
@@ -103,6 +86,8 @@ public final class SettingsReader {
             unknown.put(name, ValueFormats.unquote(text));
           } else if (!set.computeIfAbsent(property.get(), _ -> text).equals(text)) {
             throw at(placeOf.apply(name), inTwoSpellings(name));
+          } else {
+            spellings.put(property.get(), name);
           }
         });
     if (!ValueFormats.unquote(set.getOrDefault(Options.PREFIX + "join", "")).isEmpty()) {
@@ -114,8 +99,7 @@ public final class SettingsReader {
         texts.putIfAbsent(name, text);
       } else {
         texts.put(name, text);
-        places.put(name, placeOf.apply(name));
-        unread.remove(name);
+        places.put(name, placeOf.apply(spellings.getOrDefault(name, name)));
       }
     });
     boolean isSystem = source.containsKey("java.version");
@@ -158,13 +142,6 @@ public final class SettingsReader {
         ? failure
         : new InvalidConfigException(
             failure.option(), failure.value(), place.strip() + " " + failure.reason());
-  }
-
-  /** The values of {@code replistore.address} in {@code source}, in any spelling. */
-  static Stream<String> ownAddresses(Map<?, ?> source) {
-    return ownEntries(source).entrySet().stream()
-        .filter(entry -> Names.letters(entry.getKey()).equals("replistoreaddress"))
-        .map(entry -> ValueFormats.unquote(entry.getValue()).strip());
   }
 
   private static Map<String, String> ownEntries(Map<?, ?> source) {
@@ -258,7 +235,7 @@ public final class SettingsReader {
             mayBePassword(name) ? new InvalidConfigException(name, Typos.HIDDEN, e.reason()) : e);
       }
     });
-    return new Settings(mode, values, shown, unread);
+    return new Settings(mode, values, shown);
   }
 
   private static String normalize(Format format, String name, String written, String place) {
