@@ -115,7 +115,7 @@ public class ReplistoreActuatorAutoConfiguration {
       return new ClientExtension(new AdminAccess(store, environment, functions));
     }
 
-    /** For {@code env} and {@code configprops}, which can be configured to show all values. */
+    /** For {@code env}, which can be configured to show all values. */
     @Bean
     @ConditionalOnStore(with = Switch.CLIENT)
     static SanitizingFunction replistorePasswordSanitizer() {

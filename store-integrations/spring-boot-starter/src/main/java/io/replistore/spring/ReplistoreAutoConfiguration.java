@@ -129,11 +129,6 @@ public class ReplistoreAutoConfiguration {
     }
 
     @Bean
-    ReplistoreProperties replistoreProperties(WrittenProperties written) {
-      return written.bound();
-    }
-
-    @Bean
     StoreFactory replistoreFactory(
         WrittenProperties written,
         Environment environment,
@@ -151,9 +146,9 @@ public class ReplistoreAutoConfiguration {
     ReplicatedStore replistore(
         StoreFactory replistoreFactory,
         ObjectProvider<RaftStoreCustomizer> customizers,
-        ReplistoreProperties properties,
+        WrittenProperties written,
         Environment environment) {
-      if (properties.mode() == ReplistoreProperties.Mode.MEMORY) {
+      if (written.bound().mode() == ReplistoreProperties.Mode.MEMORY) {
         MemoryMode.requireNotOverridden(environment);
       }
       return replistoreFactory.open(customizers.orderedStream());
@@ -174,14 +169,14 @@ public class ReplistoreAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
     LeaderElections replistoreElections(
-        ReplicatedStore store, ApplicationEventPublisher events, ReplistoreProperties properties) {
+        ReplicatedStore store, ApplicationEventPublisher events, WrittenProperties written) {
       JobThreads threads =
-          switch (properties.jobClock()) {
+          switch (written.bound().jobClock()) {
             case SYSTEM -> JobThreads.system();
             case MANUAL -> onManualClock(store);
           };
       return new LeaderElections(
-          store, events, properties.elections(), properties.sessionTtl(), threads);
+          store, events, written.bound().elections(), written.bound().sessionTtl(), threads);
     }
 
     private static JobThreads onManualClock(ReplicatedStore store) {
@@ -221,11 +216,11 @@ public class ReplistoreAutoConfiguration {
     InstanceRegistration replistoreRegistration(
         ReplicatedStore store,
         ServiceRegistry registry,
-        ReplistoreProperties properties,
+        WrittenProperties written,
         ApplicationContext context,
         StoreFactory replistoreFactory) {
       return new InstanceRegistration(
-          store.cluster().self(), registry, properties, context, replistoreFactory);
+          store.cluster().self(), registry, written.bound(), context, replistoreFactory);
     }
   }
 }

@@ -35,7 +35,6 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.WebApplicationType;
-import org.springframework.boot.actuate.context.properties.ConfigurationPropertiesReportEndpoint;
 import org.springframework.boot.actuate.endpoint.SanitizingFunction;
 import org.springframework.boot.actuate.endpoint.Show;
 import org.springframework.boot.actuate.env.EnvironmentEndpoint;
@@ -168,19 +167,12 @@ class ClientModeTest {
         .withPropertyValues("replistore.client.user=shop", "replistore.client.password=hunter2")
         .run(context -> {
           List<SanitizingFunction> functions = List.of(context.getBean(SanitizingFunction.class));
-          var beans = new ConfigurationPropertiesReportEndpoint(functions, Show.ALWAYS);
-          beans.setApplicationContext(context);
           var environment =
               new EnvironmentEndpoint(context.getEnvironment(), functions, Show.ALWAYS);
 
-          for (Object report :
-              List.of(
-                  beans.configurationPropertiesWithPrefix("replistore"),
-                  environment.environment("replistore.*"))) {
-            assertThat(new ObjectMapper().writeValueAsString(report))
-                .contains("shop")
-                .doesNotContain("hunter2");
-          }
+          assertThat(new ObjectMapper().writeValueAsString(environment.environment("replistore.*")))
+              .contains("shop")
+              .doesNotContain("hunter2");
         });
   }
 

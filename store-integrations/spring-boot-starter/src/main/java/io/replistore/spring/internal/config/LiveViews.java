@@ -14,6 +14,7 @@ import io.replistore.api.internal.TextPrefix;
 import io.replistore.core.internal.recipes.config.RequiredConfigReader;
 import io.replistore.spring.internal.config.ConfigStartup.CorrectableException;
 import io.replistore.spring.internal.properties.ReplistoreProperties;
+import io.replistore.spring.internal.properties.WrittenProperties;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -186,7 +187,10 @@ public final class LiveViews {
       ConfigurableApplicationContext beans =
           Objects.requireNonNullElseGet(context, LiveViews::emptyContext);
       ReplistoreProperties properties =
-          beans.getBeanProvider(ReplistoreProperties.class).getIfAvailable();
+          beans.getBeanProvider(WrittenProperties.class).stream()
+              .map(WrittenProperties::bound)
+              .findFirst()
+              .orElse(null);
       ConfigStartup startup =
           properties == null
               ? new ConfigStartup(Duration.ofSeconds(5), false, false, ConfigOptions.DEFAULT)

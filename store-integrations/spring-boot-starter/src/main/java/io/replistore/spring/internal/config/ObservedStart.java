@@ -9,7 +9,7 @@ import io.replistore.core.internal.recipes.config.RejectionText;
 import io.replistore.core.internal.recipes.config.StartedVersions;
 import io.replistore.core.internal.recipes.config.StoreConfig;
 import io.replistore.spring.internal.properties.PropertyReader;
-import io.replistore.spring.internal.properties.ReplistoreProperties;
+import io.replistore.spring.internal.properties.WrittenProperties;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -77,7 +77,7 @@ final class ObservedStart implements ApplicationListener<ApplicationEvent> {
     this.failed =
         new FailedStart(
             reader,
-            context.getBean(ReplistoreProperties.class).dataDirectory(),
+            context.getBean(WrittenProperties.class).bound().dataDirectory(),
             application + view.prefix().utf8(),
             PropertyReader.text(environment, "spring.application.version").orElse(""));
     this.search = failed.read(starting);

@@ -6,6 +6,7 @@ import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.spring.OnLeader;
 import io.replistore.spring.OnPartitions;
 import io.replistore.spring.internal.properties.ReplistoreProperties;
+import io.replistore.spring.internal.properties.WrittenProperties;
 import java.lang.reflect.Method;
 import java.util.Objects;
 import java.util.Set;
@@ -61,7 +62,11 @@ final class JobMisuse {
   /** The properties count too: a new member does not know the others before it has joined. */
   private boolean isClustered() {
     ReplicatedStore store = beans.getBeanProvider(ReplicatedStore.class).getIfUnique();
-    ReplistoreProperties set = beans.getBeanProvider(ReplistoreProperties.class).getIfUnique();
+    ReplistoreProperties set =
+        beans.getBeanProvider(WrittenProperties.class).stream()
+            .map(WrittenProperties::bound)
+            .findFirst()
+            .orElse(null);
     if (store == null || set == null) {
       return false;
     }
