@@ -177,7 +177,7 @@
           <execution>
             <id>default-compile</id>
             <configuration>
-              <!-- Generates the configuration metadata for IDEs from the properties' Javadoc. -->
+              <!-- Generates the configuration metadata of the Actuator endpoint, for IDEs. -->
               <proc combine.self="override"/>
               <compilerArgs combine.children="append">
                 <!-- Suppresses the warning about annotations that no processor claims. -->
@@ -193,6 +193,26 @@
               <annotationProcessors>
                 <annotationProcessor>org.springframework.boot.configurationprocessor.ConfigurationMetadataAnnotationProcessor</annotationProcessor>
               </annotationProcessors>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>add-options-to-metadata</id>
+            <phase>process-classes</phase>
+            <goals>
+              <goal>java</goal>
+            </goals>
+            <configuration>
+              <mainClass>io.replistore.spring.internal.properties.IdeMetadata</mainClass>
+              <classpathScope>compile</classpathScope>
+              <arguments>
+                <argument>${project.build.outputDirectory}/META-INF/spring-configuration-metadata.json</argument>
+              </arguments>
             </configuration>
           </execution>
         </executions>

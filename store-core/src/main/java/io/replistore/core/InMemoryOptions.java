@@ -4,6 +4,7 @@ import io.replistore.api.StoreLimits;
 import io.replistore.api.coordination.SessionOptions;
 import io.replistore.api.maintenance.AutoCompaction;
 import io.replistore.core.internal.common.memory.MemoryBudget;
+import io.replistore.core.internal.common.settings.Options;
 import io.replistore.core.internal.frontend.StoreSettings;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
@@ -51,9 +52,9 @@ public record InMemoryOptions(
       new InMemoryOptions(
           Optional.empty(),
           StoreLimits.builder().leaseTtlMin(Duration.ofMillis(1)).build(),
-          AutoCompaction.nearQuota(),
+          Options.HISTORY.byDefault().orElseThrow(),
           OptionalLong.empty(),
-          SessionOptions.DEFAULT.ttl(),
+          Options.SESSION_TTL.byDefault().orElseThrow(),
           Optional.empty());
 
   /**

@@ -11,6 +11,7 @@ import io.replistore.api.internal.Log;
 import io.replistore.api.internal.OpenGateway;
 import io.replistore.core.BackupFolder;
 import io.replistore.core.internal.common.log.Slf4jLog;
+import io.replistore.core.internal.common.settings.ServiceOptions;
 import io.replistore.core.internal.common.settings.Settings;
 import io.replistore.core.internal.common.settings.SettingsReader;
 import io.replistore.core.internal.engine.StoreEngine;
@@ -88,14 +89,14 @@ public final class RaftService implements AutoCloseable {
     RaftStoreConfig.Builder builder = RaftStoreConfig.builder().apply(settings);
     customizer.accept(builder);
     RaftStoreConfig config = builder.build();
-    if (settings.hasAny("backup.every")) {
-      settings.required("backup.directory", Path.class, "backup.every");
+    if (settings.hasAny(ServiceOptions.BACKUP_EVERY)) {
+      settings.required(ServiceOptions.BACKUP_DIRECTORY, ServiceOptions.BACKUP_EVERY.property());
     }
     Optional<ServiceGateway> gateway = ServiceGateway.of(settings);
     RaftService service =
         new RaftService(
             OwnBackups.whileOpening(
-                settings.get("backup.directory", Path.class), () -> RaftStore.open(config)));
+                settings.find(ServiceOptions.BACKUP_DIRECTORY), () -> RaftStore.open(config)));
     try {
       service.start(config, settings, gateway);
       return service;
@@ -108,8 +109,11 @@ public final class RaftService implements AutoCloseable {
   private void start(RaftStoreConfig config, Settings settings, Optional<ServiceGateway> wanted) {
     Optional<OpenGateway> gateway = wanted.map(one -> one.open(store, config.tls().isPresent()));
     gateway.ifPresent(this::closeFirst);
-    Optional<Path> backups = settings.get("backup.directory", Path.class);
-    backups.ifPresent(folder -> scheduleBackups(folder, settings));
+    Optional<Path> backups = settings.find(ServiceOptions.BACKUP_DIRECTORY);
+    Duration every = settings.get(ServiceOptions.BACKUP_EVERY);
+    backups
+        .map(BackupFolder::new)
+        .ifPresent(folder -> store.maintenance().scheduleBackups(folder, o -> o.every(every)));
     log.info(
         "service started version={} store={} member={} directory={} listen={}:{} tls={} backups={} {}",
         BackupHeaders.RELEASE,
@@ -124,13 +128,6 @@ public final class RaftService implements AutoCloseable {
     do {
       store.cluster().awaitReady(READY_TIMEOUT);
     } while (!gateway.map(OpenGateway::tryEnableAuthentication).orElse(true));
-  }
-
-  private void scheduleBackups(Path folder, Settings settings) {
-    Optional<Duration> every = settings.get("backup.every", Duration.class);
-    store
-        .maintenance()
-        .scheduleBackups(new BackupFolder(folder), o -> every.map(o::every).orElse(o));
   }
 
   /** The member's store. Closing the service closes it. */

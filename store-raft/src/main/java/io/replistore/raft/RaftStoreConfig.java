@@ -7,12 +7,15 @@ import io.replistore.api.coordination.SessionOptions;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.maintenance.AutoCompaction;
 import io.replistore.core.internal.common.memory.MemoryBudget;
+import io.replistore.core.internal.common.settings.ConnectionOptions;
+import io.replistore.core.internal.common.settings.Option;
+import io.replistore.core.internal.common.settings.Options;
 import io.replistore.core.internal.common.settings.Settings;
 import io.replistore.core.internal.common.settings.SettingsReader;
 import io.replistore.core.internal.common.settings.StoreKind;
 import io.replistore.core.internal.common.util.HostPort;
-import io.replistore.core.internal.frontend.StoreSettings;
 import io.replistore.raft.internal.MemberOptions;
+import io.replistore.raft.internal.common.context.CommonOptions;
 import io.replistore.raft.internal.common.identity.RecoveryPoint;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,8 +27,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.OptionalLong;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The configuration of one member of a replicated store. Immutable. Each option of the {@link
@@ -45,90 +46,50 @@ import org.jspecify.annotations.Nullable;
 public final class RaftStoreConfig {
   private static final int PORT = 7400;
 
-  private final String clusterName;
+  /** Includes the defaults that derive from other options. */
+  private final Settings values;
+
   private final MemberId self;
-  private final String selfAddress;
   private final Map<MemberId, String> peers;
   private final Map<MemberId, String> contacts;
-  private final Path dataDirectory;
   private final Optional<Discovery> discovery;
-  private final String bindHost;
-  private final int bindPort;
   private final List<String> alsoBind;
   private final boolean bindsHostOfSelf;
   private final boolean mayLeaveLoopback;
   private final Optional<TlsConfig> tls;
   private final StoreLimits limits;
-  private final Duration requestTimeout;
-  private final Duration sessionTtl;
-  private final Optional<Duration> sessionSafetyMargin;
-  private final boolean revokesPredecessorSessions;
-  private final Duration electionTimeout;
-  private final long snapshotEntries;
-  private final long snapshotLogBytes;
-  private final boolean reservesForLongKeys;
-  private final long snapshotBytesPerSecond;
-  private final long memoryBytes;
-  private final long rocksDbMemoryBytes;
-  private final long cacheBytes;
-  private final AutoCompaction autoCompaction;
-  private final Duration corruptionCheckInterval;
-  private final Duration finalizeUpgradeAfter;
-  private final boolean leaderLeaseReads;
-  private final boolean selfRepair;
-  private final OptionalInt voters;
-  private final Duration autopilotGracePeriod;
-  private final Duration catchUpTimeout;
-  private final String zone;
-  private final boolean neverVotes;
-  private final int learnersMax;
-  private final boolean neverBootstraps;
-  private final Optional<String> forceNewCluster;
   private final Optional<BackupTarget> restoreFrom;
 
-  private RaftStoreConfig(
-      Builder builder, MemberId self, String selfAddress, Founders.Origin origin) {
-    this.clusterName = ConfigChecks.requireName("clusterName", builder.clusterName);
+  private RaftStoreConfig(Builder builder, MemberId self, String address, Founders.Origin origin) {
+    this.values =
+        withDerivedDefaults(builder.values, address)
+            .with(Options.QUOTA, builder.limits.quotaBytes());
     this.self = self;
-    this.selfAddress = selfAddress;
     this.peers = Collections.unmodifiableMap(new LinkedHashMap<>(origin.founders()));
     this.contacts = Collections.unmodifiableMap(new LinkedHashMap<>(origin.contacts()));
-    this.dataDirectory = ConfigChecks.require("dataDirectory", builder.dataDirectory);
     this.discovery = builder.discovery;
-    this.bindHost = builder.bindHost.orElseGet(() -> HostPort.hostOf(selfAddress));
-    this.bindPort = builder.bindPort.orElseGet(() -> HostPort.of(selfAddress).port());
     this.alsoBind = List.copyOf(builder.alsoBind);
-    this.bindsHostOfSelf = builder.bindHost.isEmpty() && alsoBind.isEmpty();
+    this.bindsHostOfSelf =
+        !builder.values.hasAny(ConnectionOptions.BIND_HOST) && alsoBind.isEmpty();
     this.mayLeaveLoopback = builder.mayLeaveLoopback();
     this.tls = builder.tls;
-    this.limits = ConfigChecks.require("limits", builder.limits);
-    this.requestTimeout = builder.requestTimeout;
-    this.sessionTtl = builder.sessionTtl;
-    this.sessionSafetyMargin = builder.sessionSafetyMargin;
-    this.revokesPredecessorSessions = builder.revokesPredecessorSessions;
-    this.electionTimeout = builder.electionTimeout;
-    this.snapshotEntries = builder.snapshotEntries;
-    this.snapshotLogBytes = builder.snapshotLogBytes;
-    this.reservesForLongKeys = builder.reservesForLongKeys;
-    this.snapshotBytesPerSecond = builder.snapshotBytesPerSecond;
-    MemoryBudget memory = MemoryBudget.ofMember(builder.memoryBytes);
-    this.memoryBytes = memory.totalBytes();
-    this.rocksDbMemoryBytes = builder.rocksDbMemoryBytes.orElse(memory.rocksDbBytes());
-    this.cacheBytes = builder.cacheBytes.orElse(memory.cacheBytes());
-    this.autoCompaction = ConfigChecks.require("autoCompaction", builder.autoCompaction);
-    this.corruptionCheckInterval = builder.corruptionCheckInterval;
-    this.finalizeUpgradeAfter = builder.finalizeUpgradeAfter;
-    this.leaderLeaseReads = builder.leaderLeaseReads;
-    this.selfRepair = builder.selfRepair;
-    this.voters = builder.voters;
-    this.autopilotGracePeriod = builder.autopilotGracePeriod;
-    this.catchUpTimeout = builder.catchUpTimeout;
-    this.zone = builder.zone;
-    this.neverVotes = builder.neverVotes;
-    this.learnersMax = builder.learnersMax;
-    this.neverBootstraps = builder.neverBootstraps;
-    this.forceNewCluster = builder.forceNewCluster;
+    this.limits = builder.limits;
     this.restoreFrom = builder.restoreFrom;
+  }
+
+  private static Settings withDerivedDefaults(Settings given, String address) {
+    MemoryBudget memory = MemoryBudget.ofMember(given.memoryBytes());
+    return given
+        .with(ConnectionOptions.ADDRESS, address)
+        .withDefault(ConnectionOptions.BIND_HOST, HostPort.hostOf(address))
+        .withDefault(ConnectionOptions.BIND_PORT, HostPort.of(address).port())
+        .with(Options.MEMORY_BYTES, memory.totalBytes())
+        .withDefault(Options.ROCKS_DB_MEMORY_BYTES, memory.rocksDbBytes())
+        .withDefault(Options.CACHE_BYTES, memory.cacheBytes());
+  }
+
+  private static OptionalInt votersOf(Settings values) {
+    return values.find(Options.VOTERS).map(OptionalInt::of).orElse(OptionalInt.empty());
   }
 
   /** A builder with the default of every option. */
@@ -138,7 +99,7 @@ public final class RaftStoreConfig {
 
   /** The name of the cluster. */
   public String clusterName() {
-    return clusterName;
+    return values.get(ConnectionOptions.CLUSTER);
   }
 
   /** This member. */
@@ -148,7 +109,7 @@ public final class RaftStoreConfig {
 
   /** The advertised peer address of this member, as {@code host:port}. */
   public String selfAddress() {
-    return selfAddress;
+    return values.get(ConnectionOptions.ADDRESS);
   }
 
   /**
@@ -167,7 +128,7 @@ public final class RaftStoreConfig {
 
   /** The directory in which this member keeps its data. */
   public Path dataDirectory() {
-    return dataDirectory;
+    return values.get(ConnectionOptions.DATA_DIRECTORY);
   }
 
   /** The source of current member addresses; empty if there is none. */
@@ -177,7 +138,7 @@ public final class RaftStoreConfig {
 
   /** The host name or address to listen on. */
   public String bindHost() {
-    return bindHost;
+    return values.get(ConnectionOptions.BIND_HOST);
   }
 
   /** Whether the application has left the choice of the listening address to the store. */
@@ -191,7 +152,7 @@ public final class RaftStoreConfig {
 
   /** The port to listen on. */
   public int bindPort() {
-    return bindPort;
+    return values.get(ConnectionOptions.BIND_PORT);
   }
 
   /** The further addresses to listen on, each as {@code host:port}. */
@@ -211,22 +172,22 @@ public final class RaftStoreConfig {
 
   /** The timeout of requests whose options have none. */
   public Duration requestTimeout() {
-    return requestTimeout;
+    return values.get(Options.REQUEST_TIMEOUT);
   }
 
   /** The TTL of the default session. */
   public Duration sessionTtl() {
-    return sessionTtl;
+    return values.get(Options.SESSION_TTL);
   }
 
   /** The safety margin of sessions that set none; empty for a fifth of their TTL. */
   public Optional<Duration> sessionSafetyMargin() {
-    return sessionSafetyMargin;
+    return values.find(Options.SESSION_SAFETY_MARGIN);
   }
 
   /** Whether this member revokes the sessions of a crashed process that had its data directory. */
   public boolean revokesPredecessorSessions() {
-    return revokesPredecessorSessions;
+    return values.get(Options.REVOKES_PREDECESSOR_SESSIONS);
   }
 
   /**
@@ -234,109 +195,109 @@ public final class RaftStoreConfig {
    * while the members are slow.
    */
   public Duration electionTimeout() {
-    return electionTimeout;
+    return values.get(Options.ELECTION_TIMEOUT);
   }
 
   /** The number of applied entries after which a snapshot is taken. */
   public long snapshotEntries() {
-    return snapshotEntries;
+    return values.get(Options.SNAPSHOT_ENTRIES);
   }
 
   /** The size of applied entries, in bytes, after which a snapshot is taken. */
   public long snapshotLogBytes() {
-    return snapshotLogBytes;
+    return values.get(Options.SNAPSHOT_LOG_BYTES);
   }
 
   /** Whether puts must leave the disk space that deleting all keys takes, however long they are. */
   public boolean reservesForLongKeys() {
-    return reservesForLongKeys;
+    return values.get(Options.RESERVES_FOR_LONG_KEYS);
   }
 
   /** The rate limit for sending and receiving snapshots, in bytes/s. */
   public long snapshotBytesPerSecond() {
-    return snapshotBytesPerSecond;
+    return values.get(Options.SNAPSHOT_BYTES_PER_SECOND);
   }
 
   /** The memory budget, on the heap and native, in bytes. */
   public long memoryBytes() {
-    return memoryBytes;
+    return values.get(Options.MEMORY_BYTES);
   }
 
   /** The native memory that RocksDB may use for the data, in bytes. */
   public long rocksDbMemoryBytes() {
-    return rocksDbMemoryBytes;
+    return values.get(Options.ROCKS_DB_MEMORY_BYTES);
   }
 
   /** The size of the cache on the heap, in bytes. */
   public long cacheBytes() {
-    return cacheBytes;
+    return values.get(Options.CACHE_BYTES);
   }
 
   /** The retention policy for automatic compaction. */
   public AutoCompaction autoCompaction() {
-    return autoCompaction;
+    return values.get(Options.HISTORY);
   }
 
   /** How often the members compare hashes of their data; zero if they never do. */
   public Duration corruptionCheckInterval() {
-    return corruptionCheckInterval;
+    return values.get(Options.CORRUPTION_CHECK_INTERVAL);
   }
 
   /** The length of the rollback window after an upgrade. */
   public Duration finalizeUpgradeAfter() {
-    return finalizeUpgradeAfter;
+    return values.get(Options.FINALIZE_UPGRADE_AFTER);
   }
 
   /**
    * Whether the leader may serve reads without a quorum round trip while it holds a leader lease.
    */
   public boolean leaderLeaseReads() {
-    return leaderLeaseReads;
+    return values.get(Options.LEADER_LEASE_READS);
   }
 
   /** Whether this member replaces damaged data with a copy from the other members. */
   public boolean selfRepair() {
-    return selfRepair;
+    return values.get(Options.SELF_REPAIR);
   }
 
   /** The number of voters that the autopilot maintains; empty if membership is managed manually. */
   public OptionalInt voters() {
-    return voters;
+    return votersOf(values);
   }
 
   /** How long {@link RaftStore#open} waits for this member to catch up with a running cluster. */
   public Duration catchUpTimeout() {
-    return catchUpTimeout;
+    return values.get(Options.CATCH_UP_TIMEOUT);
   }
 
   /** The grace period: how long a member may be unreachable before the autopilot replaces it. */
   public Duration autopilotGracePeriod() {
-    return autopilotGracePeriod;
+    return values.get(Options.AUTOPILOT_GRACE_PERIOD);
   }
 
   /** The failure domain of this member; empty if it is not set. */
   public String zone() {
-    return zone;
+    return values.get(Options.ZONE);
   }
 
   /** Whether the autopilot never promotes this member to a voter. */
   public boolean neverVotes() {
-    return neverVotes;
+    return values.get(Options.NEVER_VOTES);
   }
 
   /** The maximum number of learners that the autopilot adds. */
   public int learnersMax() {
-    return learnersMax;
+    return values.get(Options.LEARNERS_MAX);
   }
 
   /** The member, cluster ID and log index from which a new cluster is forced, if any. */
   public Optional<String> forceNewCluster() {
-    return forceNewCluster;
+    return values.find(Options.FORCE_NEW_CLUSTER);
   }
 
   /** Whether this member never bootstraps a cluster, except from a restored backup. */
   public boolean neverBootstraps() {
-    return neverBootstraps;
+    return values.get(Options.NEVER_BOOTSTRAPS);
   }
 
   /** The backups from which a new cluster starts; empty if it starts without data. */
@@ -350,94 +311,40 @@ public final class RaftStoreConfig {
     return "RaftStoreConfig["
         + String.join(
             ", ",
-            "clusterName=" + clusterName,
+            "clusterName=" + clusterName(),
             "self=" + self,
-            "selfAddress=" + selfAddress,
+            "selfAddress=" + selfAddress(),
             "peers=" + peers,
             "contacts=" + contacts,
-            "dataDirectory=" + dataDirectory,
+            "dataDirectory=" + dataDirectory(),
             "discovery=" + discovery.isPresent(),
-            "bindHost=" + bindHost,
-            "bindPort=" + bindPort,
+            "bindHost=" + bindHost(),
+            "bindPort=" + bindPort(),
             "alsoBind=" + alsoBind,
             "bindsHostOfSelf=" + bindsHostOfSelf,
             "mayLeaveLoopback=" + mayLeaveLoopback,
             "tls=" + tls,
             "limits=" + limits,
-            "requestTimeout=" + requestTimeout,
-            "sessionTtl=" + sessionTtl,
-            "sessionSafetyMargin=" + sessionSafetyMargin.map(Duration::toString).orElse("default"),
-            "revokesPredecessorSessions=" + revokesPredecessorSessions,
-            "electionTimeout=" + electionTimeout,
-            "snapshotEntries=" + snapshotEntries,
-            "snapshotLogBytes=" + snapshotLogBytes,
-            "reservesForLongKeys=" + reservesForLongKeys,
-            "snapshotBytesPerSecond=" + snapshotBytesPerSecond,
-            "memoryBytes=" + memoryBytes,
-            "rocksDbMemoryBytes=" + rocksDbMemoryBytes,
-            "cacheBytes=" + cacheBytes,
-            "autoCompaction=" + autoCompaction,
-            "corruptionCheckInterval=" + corruptionCheckInterval,
-            "finalizeUpgradeAfter=" + finalizeUpgradeAfter,
-            "leaderLeaseReads=" + leaderLeaseReads,
-            "selfRepair=" + selfRepair,
-            "voters=" + voters,
-            "autopilotGracePeriod=" + autopilotGracePeriod,
-            "catchUpTimeout=" + catchUpTimeout,
-            "zone=" + zone,
-            "neverVotes=" + neverVotes,
-            "learnersMax=" + learnersMax,
-            "forceNewCluster=" + forceNewCluster.orElse("none"),
-            "neverBootstraps=" + neverBootstraps,
+            values.describe(),
             "restoreFrom=" + restoreFrom.isPresent())
         + "]";
   }
 
   /** A builder for the configuration. Not thread-safe. */
   public static final class Builder {
-    private @Nullable String clusterName;
-    private @Nullable String selfName;
-    private @Nullable String selfAddress;
-    private List<String> peers = List.of();
-    private List<String> contacts = List.of();
-    private List<String> initialMembers = List.of();
-    private boolean neverBootstraps;
-    private Optional<String> forceNewCluster = Optional.empty();
+    private Settings values = Settings.none(StoreKind.RAFT);
     private Optional<BackupTarget> restoreFrom = Optional.empty();
-    private @Nullable Path dataDirectory;
     private Optional<Discovery> discovery = Optional.empty();
-    private Optional<String> bindHost = Optional.empty();
-    private Optional<Integer> bindPort = Optional.empty();
     private final List<String> alsoBind = new ArrayList<>();
     private Optional<TlsConfig> tls = Optional.empty();
-    private boolean plaintextAllowed;
     private StoreLimits limits = StoreLimits.DEFAULT;
-    private Duration requestTimeout = StoreSettings.REQUEST_TIMEOUT_DEFAULT;
-    private Duration sessionTtl = SessionOptions.DEFAULT.ttl();
-    private Optional<Duration> sessionSafetyMargin = Optional.empty();
-    private boolean revokesPredecessorSessions;
-    private Duration electionTimeout = Duration.ofMillis(400);
-    private long snapshotEntries = 100_000;
-    private long snapshotLogBytes = 256L << 20;
-    private boolean reservesForLongKeys;
-    private long snapshotBytesPerSecond = 200L << 20;
-    private OptionalLong memoryBytes = OptionalLong.empty();
-    private OptionalLong rocksDbMemoryBytes = OptionalLong.empty();
-    private OptionalLong cacheBytes = OptionalLong.empty();
-    private AutoCompaction autoCompaction = AutoCompaction.nearQuota();
-    private Duration corruptionCheckInterval = Duration.ofHours(1);
-    private Duration finalizeUpgradeAfter = Duration.ofDays(7);
-    private boolean leaderLeaseReads;
-    private boolean selfRepair = true;
-    private OptionalInt voters = OptionalInt.empty();
-    private Duration autopilotGracePeriod = Duration.ofMinutes(15);
-    private Duration catchUpTimeout = Duration.ofSeconds(10);
-    private String zone = "";
-    private boolean neverVotes;
-    private int learnersMax = 100;
-    private @Nullable Settings settings;
 
     private Builder() {}
+
+    private <T> Builder set(Option<T> option, T value) {
+      values = values.with(option, value);
+      return this;
+    }
 
     /**
      * Sets options from the {@code replistore.*} properties of the Spring Boot starter, such as
@@ -488,11 +395,8 @@ public final class RaftStoreConfig {
     }
 
     Builder apply(Settings read) {
-      settings = read;
-      return read.translating(() -> {
-        new MemberOptions(this::discover, this::alsoBind, this::tls, this::restoreFrom).apply(read);
-        return read.applyTo(Builder.class, this, limits);
-      });
+      values = values.with(read);
+      return read.translating(() -> MemberOptions.apply(read, limits(read.withQuota(limits))));
     }
 
     /**
@@ -501,8 +405,7 @@ public final class RaftStoreConfig {
      * digits, hyphens and underscores.
      */
     public Builder clusterName(String name) {
-      clusterName = Objects.requireNonNull(name, "name");
-      return this;
+      return set(ConnectionOptions.CLUSTER, name);
     }
 
     /**
@@ -525,8 +428,7 @@ public final class RaftStoreConfig {
      * {@link #discover} that of the machine.
      */
     public Builder self(String name) {
-      selfName = Objects.requireNonNull(name, "name");
-      return this;
+      return set(ConnectionOptions.MEMBER, name);
     }
 
     /**
@@ -534,8 +436,7 @@ public final class RaftStoreConfig {
      * host name.
      */
     public Builder selfAddress(String address) {
-      selfAddress = Objects.requireNonNull(address, "address");
-      return this;
+      return set(ConnectionOptions.ADDRESS, address);
     }
 
     /**
@@ -556,8 +457,7 @@ public final class RaftStoreConfig {
      * alone: it adds the listed peers when they start with this option and an empty directory.
      */
     public Builder peers(String... nameAndAddress) {
-      peers = Addresses.split(nameAndAddress);
-      return this;
+      return set(ConnectionOptions.PEERS, Addresses.split(nameAndAddress));
     }
 
     /**
@@ -570,8 +470,7 @@ public final class RaftStoreConfig {
      *     name=host:port}. While this member has no data, one of them must be running
      */
     public Builder join(String... nameAndAddress) {
-      contacts = Addresses.split(nameAndAddress);
-      return this;
+      return set(ConnectionOptions.JOIN, Addresses.split(nameAndAddress));
     }
 
     /**
@@ -597,8 +496,7 @@ public final class RaftStoreConfig {
      * no discovery is needed.
      */
     public Builder initialMembers(String... names) {
-      initialMembers = List.of(names);
-      return this;
+      return set(ConnectionOptions.INITIAL_MEMBERS, List.of(names));
     }
 
     /**
@@ -608,8 +506,7 @@ public final class RaftStoreConfig {
      * other initial members if all of them are new.
      */
     public Builder neverBootstraps() {
-      neverBootstraps = true;
-      return this;
+      return set(Options.NEVER_BOOTSTRAPS, true);
     }
 
     /**
@@ -623,10 +520,9 @@ public final class RaftStoreConfig {
      *     log and in {@code NoLeaderException}
      */
     public Builder forceNewCluster(String point) {
-      forceNewCluster =
-          Optional.of(
-              RecoveryPoint.parse(ConfigChecks.require("forceNewCluster", point)).toString());
-      return this;
+      return set(
+          Options.FORCE_NEW_CLUSTER,
+          RecoveryPoint.parse(ConfigChecks.require("forceNewCluster", point)).toString());
     }
 
     /**
@@ -682,8 +578,7 @@ public final class RaftStoreConfig {
      * RocksDB does not retry its other file operations.
      */
     public Builder dataDirectory(Path directory) {
-      dataDirectory = Objects.requireNonNull(directory, "directory");
-      return this;
+      return set(ConnectionOptions.DATA_DIRECTORY, directory);
     }
 
     /**
@@ -693,8 +588,7 @@ public final class RaftStoreConfig {
      * provided that it has {@link #tls} or {@link #allowPlaintextOutsideLoopback}.
      */
     public Builder bindHost(String host) {
-      bindHost = Optional.of(host);
-      return this;
+      return set(ConnectionOptions.BIND_HOST, host);
     }
 
     /**
@@ -702,8 +596,7 @@ public final class RaftStoreConfig {
      * 17400:7400}. Default: the port in the address of this member.
      */
     public Builder bindPort(int port) {
-      bindPort = Optional.of(port);
-      return this;
+      return set(ConnectionOptions.BIND_PORT, port);
     }
 
     /**
@@ -734,8 +627,7 @@ public final class RaftStoreConfig {
      * Without this option and without {@link #tls}, {@link #build} accepts only loopback addresses.
      */
     public Builder allowPlaintextOutsideLoopback() {
-      plaintextAllowed = true;
-      return this;
+      return set(ConnectionOptions.PLAINTEXT_ALLOWED, true);
     }
 
     /**
@@ -755,8 +647,7 @@ public final class RaftStoreConfig {
      * changes.
      */
     public Builder requestTimeout(Duration timeout) {
-      requestTimeout = Objects.requireNonNull(timeout, "timeout");
-      return this;
+      return set(Options.REQUEST_TIMEOUT, timeout);
     }
 
     /**
@@ -765,8 +656,7 @@ public final class RaftStoreConfig {
      * the session.
      */
     public Builder sessionTtl(Duration ttl) {
-      sessionTtl = Objects.requireNonNull(ttl, "ttl");
-      return this;
+      return set(Options.SESSION_TTL, ttl);
     }
 
     /**
@@ -775,8 +665,7 @@ public final class RaftStoreConfig {
      * up. At most half of the session TTL; the default is a fifth of each session's TTL.
      */
     public Builder sessionSafetyMargin(Duration margin) {
-      sessionSafetyMargin = Optional.of(Objects.requireNonNull(margin, "margin"));
-      return this;
+      return set(Options.SESSION_SAFETY_MARGIN, margin);
     }
 
     /**
@@ -797,8 +686,7 @@ public final class RaftStoreConfig {
      * machines are cloned.
      */
     public Builder revokesPredecessorSessions() {
-      revokesPredecessorSessions = true;
-      return this;
+      return set(Options.REVOKES_PREDECESSOR_SESSIONS, true);
     }
 
     /**
@@ -815,8 +703,7 @@ public final class RaftStoreConfig {
      * have longer pauses.
      */
     public Builder electionTimeout(Duration timeout) {
-      electionTimeout = Objects.requireNonNull(timeout, "timeout");
-      return this;
+      return set(Options.ELECTION_TIMEOUT, timeout);
     }
 
     /**
@@ -826,8 +713,7 @@ public final class RaftStoreConfig {
      * will need next.
      */
     public Builder snapshotEntries(long entries) {
-      snapshotEntries = entries;
-      return this;
+      return set(Options.SNAPSHOT_ENTRIES, entries);
     }
 
     /**
@@ -839,8 +725,7 @@ public final class RaftStoreConfig {
      * disk space that is available to it.
      */
     public Builder snapshotLogBytes(long bytes) {
-      snapshotLogBytes = bytes;
-      return this;
+      return set(Options.SNAPSHOT_LOG_BYTES, bytes);
     }
 
     /**
@@ -851,8 +736,7 @@ public final class RaftStoreConfig {
      * until the volume is enlarged.
      */
     public Builder reservesForLongKeys() {
-      reservesForLongKeys = true;
-      return this;
+      return set(Options.RESERVES_FOR_LONG_KEYS, true);
     }
 
     /**
@@ -860,8 +744,7 @@ public final class RaftStoreConfig {
      * disk bandwidth for writes. At least 1 MiB/s; default 200 MiB/s.
      */
     public Builder snapshotBytesPerSecond(long bytes) {
-      snapshotBytesPerSecond = bytes;
-      return this;
+      return set(Options.SNAPSHOT_BYTES_PER_SECOND, bytes);
     }
 
     /**
@@ -872,8 +755,7 @@ public final class RaftStoreConfig {
      * if the application needs much of the heap, or if several stores share a JVM.
      */
     public Builder memoryBytes(long bytes) {
-      memoryBytes = OptionalLong.of(bytes);
-      return this;
+      return set(Options.MEMORY_BYTES, bytes);
     }
 
     /**
@@ -881,8 +763,7 @@ public final class RaftStoreConfig {
      * cache. At least 16 MiB; overrides its share of {@link #memoryBytes}, by default 128 MiB.
      */
     public Builder rocksDbMemoryBytes(long bytes) {
-      rocksDbMemoryBytes = OptionalLong.of(bytes);
-      return this;
+      return set(Options.ROCKS_DB_MEMORY_BYTES, bytes);
     }
 
     /**
@@ -892,8 +773,7 @@ public final class RaftStoreConfig {
      * takes up to half as much.
      */
     public Builder cacheBytes(long bytes) {
-      cacheBytes = OptionalLong.of(bytes);
-      return this;
+      return set(Options.CACHE_BYTES, bytes);
     }
 
     /**
@@ -901,8 +781,7 @@ public final class RaftStoreConfig {
      * {@link AutoCompaction#nearQuota()}.
      */
     public Builder autoCompaction(AutoCompaction rule) {
-      autoCompaction = Objects.requireNonNull(rule, "rule");
-      return this;
+      return set(Options.HISTORY, rule);
     }
 
     /**
@@ -917,8 +796,7 @@ public final class RaftStoreConfig {
      * minutes before the backup is due, and delays it by at most 10 s.
      */
     public Builder corruptionCheckInterval(Duration interval) {
-      corruptionCheckInterval = Objects.requireNonNull(interval, "interval");
-      return this;
+      return set(Options.CORRUPTION_CHECK_INTERVAL, interval);
     }
 
     /**
@@ -931,8 +809,7 @@ public final class RaftStoreConfig {
      *     io.replistore.api.cluster.Cluster#finalizeUpgrade} switches
      */
     public Builder finalizeUpgradeAfter(Duration time) {
-      finalizeUpgradeAfter = Objects.requireNonNull(time, "time");
-      return this;
+      return set(Options.FINALIZE_UPGRADE_AFTER, time);
     }
 
     /**
@@ -957,8 +834,7 @@ public final class RaftStoreConfig {
      * from this promise.
      */
     public Builder leaderLeaseReads() {
-      leaderLeaseReads = true;
-      return this;
+      return set(Options.LEADER_LEASE_READS, true);
     }
 
     /**
@@ -987,8 +863,7 @@ public final class RaftStoreConfig {
      * opens, and otherwise for a minute. With {@link #voters} of 3 or more, it keeps asking.
      */
     public Builder selfRepair(boolean enabled) {
-      selfRepair = enabled;
-      return this;
+      return set(Options.SELF_REPAIR, enabled);
     }
 
     /**
@@ -1005,8 +880,7 @@ public final class RaftStoreConfig {
      * scale-down, the votes are spread again after the grace period.
      */
     public Builder voters(int number) {
-      voters = OptionalInt.of(number);
-      return this;
+      return set(Options.VOTERS, number);
     }
 
     /**
@@ -1020,8 +894,7 @@ public final class RaftStoreConfig {
      * afterwards.
      */
     public Builder catchUpTimeout(Duration timeout) {
-      catchUpTimeout = Objects.requireNonNull(timeout, "timeout");
-      return this;
+      return set(Options.CATCH_UP_TIMEOUT, timeout);
     }
 
     /**
@@ -1032,8 +905,7 @@ public final class RaftStoreConfig {
      * it after every change of the voters.
      */
     public Builder autopilotGracePeriod(Duration duration) {
-      autopilotGracePeriod = Objects.requireNonNull(duration, "duration");
-      return this;
+      return set(Options.AUTOPILOT_GRACE_PERIOD, duration);
     }
 
     /**
@@ -1042,8 +914,7 @@ public final class RaftStoreConfig {
      * ASCII characters. Default: none.
      */
     public Builder zone(String name) {
-      zone = Objects.requireNonNull(name, "name");
-      return this;
+      return set(Options.ZONE, name);
     }
 
     /**
@@ -1052,8 +923,7 @@ public final class RaftStoreConfig {
      * replacement of a voter that is down, and does not hasten it. Default: it may be promoted.
      */
     public Builder neverVotes() {
-      neverVotes = true;
-      return this;
+      return set(Options.NEVER_VOTES, true);
     }
 
     /**
@@ -1061,30 +931,32 @@ public final class RaftStoreConfig {
      * which is the default. Further instances wait until a learner slot is free.
      */
     public Builder learnersMax(int number) {
-      learnersMax = number;
-      return this;
+      return set(Options.LEARNERS_MAX, number);
     }
 
     private boolean mayLeaveLoopback() {
-      return plaintextAllowed || tls.isPresent();
+      return values.get(ConnectionOptions.PLAINTEXT_ALLOWED) || tls.isPresent();
     }
 
     private MemberId nameOrDefault() {
-      boolean isDefault = selfName == null && discovery.isPresent();
-      return MemberId.of(ConfigChecks.require("self", isDefault ? LocalHost.name() : selfName));
+      boolean isDefault = !values.hasAny(ConnectionOptions.MEMBER) && discovery.isPresent();
+      return MemberId.of(
+          isDefault
+              ? ConfigChecks.require("self", LocalHost.name())
+              : values.get(ConnectionOptions.MEMBER));
     }
 
-    private String addressOrDefault(MemberId self) {
-      if (selfAddress == null && !peers.isEmpty()) {
+    private String addressOrDefault(MemberId self, List<String> peers) {
+      boolean isGiven = values.hasAny(ConnectionOptions.ADDRESS);
+      if (!isGiven && !peers.isEmpty()) {
         return Addresses.ofPeer(self, peers);
       }
-      boolean isDefault = selfAddress == null && discovery.isPresent();
+      int port = values.find(ConnectionOptions.BIND_PORT).orElse(PORT);
       String address =
-          ConfigChecks.require(
-              "selfAddress",
-              isDefault
-                  ? LocalHost.reachedAt(bindPort.orElse(PORT), discovery, mayLeaveLoopback())
-                  : selfAddress);
+          !isGiven && discovery.isPresent()
+              ? ConfigChecks.require(
+                  "selfAddress", LocalHost.reachedAt(port, discovery, mayLeaveLoopback()))
+              : values.get(ConnectionOptions.ADDRESS);
       Addresses.check("self", address);
       return address;
     }
@@ -1096,24 +968,30 @@ public final class RaftStoreConfig {
      *     value
      */
     public RaftStoreConfig build() {
-      if (settings == null) {
-        return validated();
-      }
-      RaftStoreConfig config = settings.translating(this::validated);
-      settings.requireOthers(voters.orElse(1), config.peers().size());
+      RaftStoreConfig config = values.translating(this::validated);
+      values.requireOthers(config.voters().orElse(1), config.peers().size());
       return config;
     }
 
     private RaftStoreConfig validated() {
-      ConfigChecks.requireName("clusterName", clusterName);
-      ConfigChecks.require("dataDirectory", dataDirectory);
+      ConfigChecks.requireClusterName(values.get(ConnectionOptions.CLUSTER));
+      values.get(ConnectionOptions.DATA_DIRECTORY); // throws if it is missing
+      values.check();
+      ConfigChecks.requireLimits(limits);
+      List<String> peers = values.get(ConnectionOptions.PEERS);
       MemberId self = nameOrDefault();
-      String address = addressOrDefault(self);
+      String address = addressOrDefault(self, peers);
       Founders known =
-          new Founders(peers, contacts, initialMembers, voters, discovery.isPresent(), neverVotes);
+          new Founders(
+              peers,
+              values.get(ConnectionOptions.JOIN),
+              values.get(ConnectionOptions.INITIAL_MEMBERS),
+              votersOf(values),
+              discovery.isPresent(),
+              values.get(Options.NEVER_VOTES));
       RaftStoreConfig config =
           new RaftStoreConfig(this, self, address, known.originOf(self, address));
-      ConfigChecks.requireRanges(config);
+      CommonOptions.of(config);
       if (!mayLeaveLoopback()) {
         Addresses.requireLoopback("bindHost", config.bindHost());
         alsoBind.forEach(other -> Addresses.requireLoopback("bindHost", HostPort.hostOf(other)));

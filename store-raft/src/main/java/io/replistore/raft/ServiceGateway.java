@@ -4,16 +4,18 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.internal.OpenGateway;
 import io.replistore.api.internal.Utf8Text;
+import io.replistore.core.internal.common.settings.Option;
+import io.replistore.core.internal.common.settings.ServiceOptions;
 import io.replistore.core.internal.common.settings.Settings;
 import io.replistore.core.internal.common.settings.Typos;
 import io.replistore.raft.internal.MemberOptions;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
 /**
@@ -23,7 +25,7 @@ import javax.net.ssl.SSLContext;
 final class ServiceGateway {
   private static final String SECTION = "replistore.gateway.";
   private static final String CLASS = "io.replistore.gateway.port.ConfiguredGateway";
-  private static final String PASSWORD_FILE = "gateway.root-password-file";
+  private static final Option<Path> PASSWORD_FILE = ServiceOptions.GATEWAY_ROOT_PASSWORD_FILE;
   private static final int PASSWORD_BYTES_MAX = 4096;
 
   private final Settings settings;
@@ -33,8 +35,10 @@ final class ServiceGateway {
 
   private ServiceGateway(Settings settings) {
     this.settings = settings;
-    this.tls = MemberOptions.pemFiles(settings, "gateway.tls.").map(files -> files::sslContext);
-    this.rootPassword = settings.get(PASSWORD_FILE, Path.class).map(ServiceGateway::password);
+    this.tls =
+        MemberOptions.pemFiles(settings, ServiceOptions.GATEWAY_TLS)
+            .map(files -> files::sslContext);
+    this.rootPassword = settings.find(PASSWORD_FILE).map(ServiceGateway::password);
     try {
       constructor =
           Class.forName(CLASS)
@@ -50,17 +54,12 @@ final class ServiceGateway {
 
   /** Validates the properties without opening anything. Empty if they enable no gateway. */
   static Optional<ServiceGateway> of(Settings settings) {
-    Optional<Boolean> explicit = settings.get("gateway.enabled", Boolean.class);
-    boolean isImplied =
-        settings.hasAny("gateway.listen")
-            || Stream.of("console", "console-operations", "console-config-changes")
-                .anyMatch(name -> settings.get("gateway." + name, Boolean.class).orElse(false));
-    if (explicit.orElse(isImplied)) {
+    if (ServiceOptions.gatewayEnabledBy(settings::find).isPresent()) {
       return Optional.of(new ServiceGateway(settings));
     }
-    for (String name : new String[] {"gateway.listen-for-metrics", PASSWORD_FILE}) {
-      if (explicit.isEmpty() && settings.hasAny(name)) {
-        settings.required("gateway.listen", String.class, name);
+    for (Option<?> option : List.of(ServiceOptions.GATEWAY_LISTEN_FOR_METRICS, PASSWORD_FILE)) {
+      if (!settings.hasAny(ServiceOptions.GATEWAY_ENABLED) && settings.hasAny(option)) {
+        settings.required(ServiceOptions.GATEWAY_LISTEN, option.property());
       }
     }
     return Optional.empty();
@@ -80,7 +79,7 @@ final class ServiceGateway {
       found = e.getClass().getSimpleName();
     }
     throw new InvalidConfigException(
-        "replistore." + PASSWORD_FILE,
+        PASSWORD_FILE.property(),
         Typos.HIDDEN,
         "must be the path of a readable file with one line of up to %s bytes of UTF-8 (%s)"
             .formatted(PASSWORD_BYTES_MAX, found));

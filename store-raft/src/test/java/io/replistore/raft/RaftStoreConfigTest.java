@@ -7,7 +7,9 @@ import io.replistore.api.StoreLimits;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.core.internal.common.memory.MemoryBudget;
-import java.lang.reflect.Field;
+import io.replistore.core.internal.store.members.MemberTable;
+import io.replistore.raft.internal.common.wire.MemberSettings;
+import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -78,9 +80,9 @@ class RaftStoreConfigTest {
         .contains("tls=Optional[TlsConfig[files=[key.p12, trust.p12]]]")
         .contains("limits=StoreLimits[")
         .doesNotContain("secret", "@");
-    for (Field field : RaftStoreConfig.class.getDeclaredFields()) {
-      if (!Modifier.isStatic(field.getModifiers())) {
-        assertThat(text).contains(field.getName() + "=");
+    for (Method getter : RaftStoreConfig.class.getDeclaredMethods()) {
+      if (getter.getModifiers() == Modifier.PUBLIC && !getter.getName().equals("toString")) {
+        assertThat(text).contains(getter.getName() + "=");
       }
     }
     assertThat(TlsConfig.contexts(() -> null)).hasToString("TlsConfig[contexts]");
@@ -133,6 +135,25 @@ class RaftStoreConfigTest {
     assertRejected("autopilotGracePeriod", o -> o.autopilotGracePeriod(Duration.ofMillis(999)));
     assertRejected("zone", o -> o.zone("Zürich"));
     assertRejected("learnersMax", o -> o.learnersMax(101));
+  }
+
+  /** The declarations are in a lower layer than these limits. */
+  @Test
+  void ranges_endAtTheLimitsOfTheWireAndTheStorage() {
+    String zone = "z".repeat(MemberSettings.ZONE_CHARS_MAX);
+    RaftStoreConfig config =
+        valid()
+            .zone(zone)
+            .voters(MemberSettings.VOTERS_MAX)
+            .rocksDbMemoryBytes(MemoryBudget.ROCKSDB_BYTES_MIN)
+            .build();
+
+    assertThat(config.learnersMax()).isEqualTo(MemberTable.LEARNERS_MAX);
+    assertRejected("learnersMax", o -> o.learnersMax(MemberTable.LEARNERS_MAX + 1));
+    assertRejected("zone", o -> o.zone(zone + "z"));
+    assertRejected("voters", o -> o.voters(MemberSettings.VOTERS_MAX + 2));
+    assertRejected(
+        "rocksDbMemoryBytes", o -> o.rocksDbMemoryBytes(MemoryBudget.ROCKSDB_BYTES_MIN - 1));
   }
 
   @Test

@@ -8,6 +8,9 @@ import io.replistore.client.internal.Client;
 import io.replistore.client.internal.ClientOptions;
 import io.replistore.client.internal.route.Login;
 import io.replistore.core.internal.common.memory.MemoryBudget;
+import io.replistore.core.internal.common.settings.ConnectionOptions;
+import io.replistore.core.internal.common.settings.Option;
+import io.replistore.core.internal.common.settings.Options;
 import io.replistore.core.internal.common.settings.Settings;
 import io.replistore.core.internal.common.settings.SettingsReader;
 import io.replistore.core.internal.common.settings.StoreKind;
@@ -20,11 +23,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** The options of a {@link RemoteStore}. Immutable. */
 public final class RemoteStoreConfig {
@@ -69,15 +70,15 @@ public final class RemoteStoreConfig {
     private Optional<MemberId> name = Optional.empty();
     private Optional<ClientTls> tls = Optional.empty();
     private Optional<Login.User> user = Optional.empty();
-    private Duration requestTimeout = StoreSettings.REQUEST_TIMEOUT_DEFAULT;
-    private Duration sessionTtl = SessionOptions.DEFAULT.ttl();
-    private Optional<Duration> sessionSafetyMargin = Optional.empty();
     private StoreLimits limits = StoreLimits.DEFAULT;
-    private OptionalLong memoryBytes = OptionalLong.empty();
-    private boolean isPlaintextAllowed;
-    private @Nullable Settings properties;
+    private Settings values = Settings.none(StoreKind.CLIENT);
 
     private Builder() {}
+
+    private <T> Builder set(Option<T> option, T value) {
+      values = values.with(option, value);
+      return this;
+    }
 
     /**
      * Sets options from the {@code replistore.*} properties of the Spring Boot starter, such as
@@ -105,11 +106,8 @@ public final class RemoteStoreConfig {
     }
 
     private Builder apply(Settings read) {
-      properties = read;
-      return read.translating(() -> {
-        new ClientOptions(this::user, this::tls).apply(read);
-        return read.applyTo(Builder.class, this, limits);
-      });
+      values = values.with(read);
+      return read.translating(() -> ClientOptions.apply(read, limits(read.withQuota(limits))));
     }
 
     /**
@@ -157,14 +155,12 @@ public final class RemoteStoreConfig {
      * Sets the timeout of requests that have none of their own. From 1 ms to 1 day; default 5 s.
      */
     public Builder requestTimeout(Duration timeout) {
-      requestTimeout = Objects.requireNonNull(timeout, "timeout");
-      return this;
+      return set(Options.REQUEST_TIMEOUT, timeout);
     }
 
     /** Sets the TTL of the default session, and of sessions that set none. The default is 15 s. */
     public Builder sessionTtl(Duration ttl) {
-      sessionTtl = Objects.requireNonNull(ttl, "ttl");
-      return this;
+      return set(Options.SESSION_TTL, ttl);
     }
 
     /**
@@ -173,8 +169,7 @@ public final class RemoteStoreConfig {
      * up. At most half of the session TTL; the default is a fifth of each session's TTL.
      */
     public Builder sessionSafetyMargin(Duration margin) {
-      sessionSafetyMargin = Optional.of(Objects.requireNonNull(margin, "margin"));
-      return this;
+      return set(Options.SESSION_SAFETY_MARGIN, margin);
     }
 
     /** Sets the limits that requests are checked against. They should be those of the servers. */
@@ -185,14 +180,12 @@ public final class RemoteStoreConfig {
 
     /** Limits the heap for views, pending writes and undelivered events. */
     public Builder memoryBytes(long bytes) {
-      memoryBytes = OptionalLong.of(bytes);
-      return this;
+      return set(Options.MEMORY_BYTES, bytes);
     }
 
     /** Allows unencrypted connections to other hosts, which exposes data and passwords. */
     public Builder allowPlaintextOutsideLoopback() {
-      isPlaintextAllowed = true;
-      return this;
+      return set(ConnectionOptions.CLIENT_PLAINTEXT_ALLOWED, true);
     }
 
     /**
@@ -201,18 +194,15 @@ public final class RemoteStoreConfig {
      * @throws InvalidConfigException if they are incomplete or contradict each other
      */
     public RemoteStoreConfig build() {
-      return properties == null ? validated() : properties.translating(this::validated);
+      return values.translating(this::validated);
     }
 
     private RemoteStoreConfig validated() {
       if (endpoints.isEmpty()) {
         throw new InvalidConfigException("endpoints", "[]", "must name at least one server");
       }
-      if (requestTimeout.compareTo(Duration.ofMillis(1)) < 0
-          || requestTimeout.compareTo(Duration.ofDays(1)) > 0) {
-        throw new InvalidConfigException(
-            "requestTimeout", requestTimeout.toString(), "must be from PT0.001S to PT24H");
-      }
+      values.check();
+      boolean isPlaintextAllowed = values.get(ConnectionOptions.CLIENT_PLAINTEXT_ALLOWED);
       boolean isEncrypted =
           tls.isPresent() || endpoints.stream().anyMatch(url -> url.scheme().equals("https"));
       for (EndpointUrl url : endpoints) {
@@ -237,10 +227,10 @@ public final class RemoteStoreConfig {
               user,
               new StoreSettings(
                   limits,
-                  requestTimeout,
-                  sessionTtl,
-                  sessionSafetyMargin,
-                  MemoryBudget.onHeap(memoryBytes))));
+                  values.get(Options.REQUEST_TIMEOUT),
+                  values.get(Options.SESSION_TTL),
+                  values.find(Options.SESSION_SAFETY_MARGIN),
+                  MemoryBudget.onHeap(values.memoryBytes()))));
     }
 
     /** From the environment, because a lookup of the local host can block for seconds. */

@@ -3,17 +3,23 @@ package io.replistore.spring;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.error.AddressInUseException;
 import io.replistore.api.error.InvalidConfigException;
+import io.replistore.core.internal.common.settings.ConnectionOptions;
+import io.replistore.core.internal.common.settings.Options;
+import io.replistore.core.internal.common.settings.PemOptions;
+import io.replistore.core.internal.common.settings.ServiceOptions;
+import io.replistore.core.internal.common.settings.Settings;
+import io.replistore.core.internal.common.settings.StarterOptions;
 import io.replistore.gateway.EtcdGateway;
 import io.replistore.gateway.GatewayConfig;
-import io.replistore.gateway.GatewayTls;
-import io.replistore.raft.TlsConfig;
+import io.replistore.gateway.port.ConfiguredGateway;
 import io.replistore.raft.internal.MemberOptions;
 import io.replistore.spring.internal.properties.ConditionalOnStore;
-import io.replistore.spring.internal.properties.ReplistoreProperties;
 import io.replistore.spring.internal.properties.Switch;
-import io.replistore.spring.internal.properties.WrittenProperties;
 import io.replistore.spring.internal.store.StoreFactory;
 import io.replistore.spring.internal.store.TlsBundles;
+import java.util.Optional;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
@@ -34,51 +40,38 @@ class GatewayConfiguration {
   @Lazy(false)
   @ConditionalOnMissingBean
   EtcdGateway replistoreGateway(
-      ReplicatedStore store, WrittenProperties written, StoreFactory replistoreFactory) {
+      ReplicatedStore store, Settings settings, StoreFactory replistoreFactory) {
     if (replistoreFactory.isTemporary()) {
       // Clients must not reach it, and the address and certificates may not exist yet.
       return EtcdGateway.open(store, GatewayConfig.builder().listen("127.0.0.1:0").build());
     }
-    written.requireExpanded(SECTION);
-    ReplistoreProperties.Gateway properties = written.bound().gateway();
+    settings.requireExpanded(Options.all().filter(option -> option.isIn("gateway")));
     try {
-      return EtcdGateway.open(store, config(written, replistoreFactory.bundles()));
+      return open(store, config(settings, replistoreFactory.bundles()));
     } catch (InvalidConfigException e) {
-      throw written.translate(e, SECTION);
-    } catch (AddressInUseException e) {
-      throw new InvalidConfigException(
-          SECTION + "listen", properties.listen(), "is in use; give each instance its own port");
+      throw settings.translate(e, SECTION);
     }
   }
 
-  static GatewayConfig config(WrittenProperties written, TlsBundles bundles) {
-    ReplistoreProperties all = written.bound();
-    ReplistoreProperties.Gateway properties = all.gateway();
-    GatewayConfig.Builder config =
-        GatewayConfig.builder().listen(properties.listen()).clientUrls(properties.clientUrls());
-    if (all.tls().certificate() != null || all.tls().bundle() != null) {
-      config.peersUseTls();
+  private static EtcdGateway open(ReplicatedStore store, GatewayConfig config) {
+    try {
+      return EtcdGateway.open(store, config);
+    } catch (AddressInUseException e) {
+      throw new InvalidConfigException(
+          SECTION + "listen",
+          config.addresses().getFirst(),
+          "is in use; give each instance its own port");
     }
-    if (properties.consoleConfigChanges()) {
-      config.consoleConfigChanges();
-    }
-    if (properties.consoleOperations()) {
-      config.consoleOperations();
-    }
-    if (properties.console()) {
-      config.console();
-    }
-    if (properties.plaintextAllowed()) {
-      config.allowPlaintextOutsideLoopback();
-    }
-    ReplistoreProperties.Tls tls = properties.tls();
-    bundles
-        .forServer(SECTION, tls)
-        .ifPresent(contexts -> config.tls(new GatewayTls(contexts, true)));
-    if (tls.hasFiles()) {
-      TlsConfig files = MemberOptions.pemFiles(written.settings(), "gateway.tls.").orElseThrow();
-      config.tls(new GatewayTls(files::sslContext, true));
-    }
-    return config.build();
+  }
+
+  static GatewayConfig config(Settings settings, TlsBundles bundles) {
+    PemOptions files = ServiceOptions.GATEWAY_TLS;
+    Optional<Supplier<SSLContext>> tls =
+        bundles
+            .forServer(settings, StarterOptions.GATEWAY_TLS_BUNDLE, files)
+            .or(() -> MemberOptions.pemFiles(settings, files).map(pem -> pem::sslContext));
+    boolean peersUseTls =
+        settings.hasAny(ConnectionOptions.TLS.certificate(), StarterOptions.TLS_BUNDLE);
+    return ConfiguredGateway.config(settings.values(), tls, peersUseTls);
   }
 }

@@ -4,6 +4,12 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.coordination.Coordination;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.registry.ServiceRegistry;
+import io.replistore.core.internal.common.settings.Option;
+import io.replistore.core.internal.common.settings.Options;
+import io.replistore.core.internal.common.settings.ServiceOptions;
+import io.replistore.core.internal.common.settings.Settings;
+import io.replistore.core.internal.common.settings.StarterOptions;
+import io.replistore.core.internal.common.settings.StoreKind;
 import io.replistore.core.internal.recipes.job.ownership.JobRegistry;
 import io.replistore.core.internal.recipes.job.ownership.JobThreads;
 import io.replistore.core.internal.recipes.session.SessionSource;
@@ -16,10 +22,8 @@ import io.replistore.spring.internal.jobs.WorkerBeans;
 import io.replistore.spring.internal.properties.ConditionalOnStore;
 import io.replistore.spring.internal.properties.MemoryMode;
 import io.replistore.spring.internal.properties.PropertyReader;
-import io.replistore.spring.internal.properties.ReplistoreProperties;
 import io.replistore.spring.internal.properties.Switch;
 import io.replistore.spring.internal.properties.SwitchedBeans;
-import io.replistore.spring.internal.properties.WrittenProperties;
 import io.replistore.spring.internal.store.InstanceRegistration;
 import io.replistore.spring.internal.store.StoreFactory;
 import io.replistore.spring.internal.store.TlsBundles;
@@ -73,7 +77,7 @@ public class ReplistoreAutoConfiguration {
     return new JobPostProcessor(
         new Jobs(elections, LeaderElections::registry, groups),
         beans,
-        PropertyReader.workerStart(environment));
+        PropertyReader.value(environment, StarterOptions.WORKER_START));
   }
 
   @Bean
@@ -97,7 +101,7 @@ public class ReplistoreAutoConfiguration {
     @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
     static WorkerBeans replistoreWorkerBeans(
         ConfigurableListableBeanFactory beans, Environment environment) {
-      return new WorkerBeans(beans, PropertyReader.workerStart(environment));
+      return new WorkerBeans(beans, PropertyReader.value(environment, StarterOptions.WORKER_START));
     }
 
     /** No other bean needs a worker, so lazy initialization would never create it. */
@@ -115,27 +119,28 @@ public class ReplistoreAutoConfiguration {
     }
 
     @Bean
-    WrittenProperties replistoreWrittenProperties(Environment environment, ResourceLoader loader) {
-      WrittenProperties written = PropertyReader.read(environment);
-      String gateway = Switch.gatewayEnabledBy(environment).orElse(null);
+    Settings replistoreSettings(Environment environment, ResourceLoader loader) {
+      Settings settings = PropertyReader.read(environment);
+      String gateway =
+          ServiceOptions.gatewayEnabledBy(settings::find).map(Option::property).orElse(null);
       if (gateway != null
           && !ClassUtils.isPresent(GatewayConfiguration.GATEWAY_CLASS, loader.getClassLoader())) {
         throw new InvalidConfigException(
             gateway,
-            written.texts().getOrDefault(gateway, ""),
+            settings.texts().getOrDefault(gateway, ""),
             "needs the dependency io.replistore:store-gateway, which is not on the class path");
       }
-      return written;
+      return settings;
     }
 
     @Bean
     StoreFactory replistoreFactory(
-        WrittenProperties written,
+        Settings settings,
         Environment environment,
         ResourceLoader loader,
         ObjectProvider<SslBundles> bundles) {
       return new StoreFactory(
-          written,
+          settings,
           PropertyReader.text(environment, "spring.application.name").orElse("application"),
           loader.getClassLoader(),
           new TlsBundles(bundles::getIfAvailable));
@@ -146,9 +151,9 @@ public class ReplistoreAutoConfiguration {
     ReplicatedStore replistore(
         StoreFactory replistoreFactory,
         ObjectProvider<RaftStoreCustomizer> customizers,
-        WrittenProperties written,
+        Settings settings,
         Environment environment) {
-      if (written.bound().mode() == ReplistoreProperties.Mode.MEMORY) {
+      if (settings.mode() == StoreKind.MEMORY) {
         MemoryMode.requireNotOverridden(environment);
       }
       return replistoreFactory.open(customizers.orderedStream());
@@ -169,14 +174,18 @@ public class ReplistoreAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
     LeaderElections replistoreElections(
-        ReplicatedStore store, ApplicationEventPublisher events, WrittenProperties written) {
+        ReplicatedStore store, ApplicationEventPublisher events, Settings settings) {
       JobThreads threads =
-          switch (written.bound().jobClock()) {
+          switch (settings.get(StarterOptions.JOB_CLOCK)) {
             case SYSTEM -> JobThreads.system();
             case MANUAL -> onManualClock(store);
           };
       return new LeaderElections(
-          store, events, written.bound().elections(), written.bound().sessionTtl(), threads);
+          store,
+          events,
+          settings.get(StarterOptions.ELECTIONS),
+          settings.get(Options.SESSION_TTL),
+          threads);
     }
 
     private static JobThreads onManualClock(ReplicatedStore store) {
@@ -216,11 +225,11 @@ public class ReplistoreAutoConfiguration {
     InstanceRegistration replistoreRegistration(
         ReplicatedStore store,
         ServiceRegistry registry,
-        WrittenProperties written,
+        Settings settings,
         ApplicationContext context,
         StoreFactory replistoreFactory) {
       return new InstanceRegistration(
-          store.cluster().self(), registry, written.bound(), context, replistoreFactory);
+          store.cluster().self(), registry, settings, context, replistoreFactory);
     }
   }
 }

@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.replistore.api.error.InvalidConfigException;
+import io.replistore.core.internal.common.settings.ConnectionOptions;
+import io.replistore.core.internal.common.settings.Settings;
 import io.replistore.spring.internal.properties.PropertyReader;
-import io.replistore.spring.internal.properties.WrittenProperties;
 import io.replistore.spring.internal.store.StoreFactory;
 import io.replistore.spring.internal.store.TlsBundles;
 import java.util.Map;
@@ -83,7 +84,7 @@ class ClientPropertiesTest {
   @Test
   void memberProperty_emptied_isAccepted() {
     environment.setProperty("replistore.peers", "");
-    assertThat(PropertyReader.read(environment).bound().peers()).isEmpty();
+    assertThat(PropertyReader.read(environment).get(ConnectionOptions.PEERS)).isEmpty();
   }
 
   @ParameterizedTest
@@ -94,7 +95,7 @@ class ClientPropertiesTest {
         .hasMessageContaining("replistore.client.endpoints needs replistore.mode=client");
 
     environment.setProperty("replistore.client.endpoints", "");
-    assertThat(PropertyReader.read(environment).bound().client().endpoints()).isEmpty();
+    assertThat(PropertyReader.read(environment).find(ConnectionOptions.CLIENT_ENDPOINTS)).isEmpty();
   }
 
   /** Released versions ignore it, so an application may use it for its own purposes. */
@@ -106,15 +107,15 @@ class ClientPropertiesTest {
         .addFirst(
             new SystemEnvironmentPropertySource(
                 "systemEnvironment", Map.of("REPLISTORE_CLIENT_USER", "shop")));
-    assertThat(PropertyReader.read(member).bound().client().user()).isNull();
+    assertThat(PropertyReader.read(member).find(ConnectionOptions.CLIENT_USER)).isEmpty();
   }
 
   @Test
   void password_isNeitherTrimmedNorPrinted() {
     environment.setProperty("replistore.client.password", " secret ");
-    WrittenProperties written = PropertyReader.read(environment);
+    Settings written = PropertyReader.read(environment);
 
-    assertThat(written.bound().client().password()).isEqualTo(" secret ");
+    assertThat(written.get(ConnectionOptions.CLIENT_PASSWORD)).isEqualTo(" secret ");
     assertThat(written.toString()).doesNotContain("secret");
   }
 

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.core.NeedsSockets;
+import io.replistore.core.internal.common.settings.Settings;
 import io.replistore.gateway.EtcdGateway;
 import io.replistore.spring.internal.properties.PropertyReader;
-import io.replistore.spring.internal.properties.WrittenProperties;
 import io.replistore.spring.internal.store.TlsBundles;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -52,8 +52,11 @@ class GatewayPropertiesTest {
 
   @Test
   void listen_default_isLoopback() {
-    assertThat(PropertyReader.read(new MockEnvironment()).bound().gateway().listen())
-        .isEqualTo("127.0.0.1:2379");
+    assertThat(
+            GatewayConfiguration.config(
+                    PropertyReader.read(new MockEnvironment()), new TlsBundles(() -> null))
+                .addresses())
+        .containsExactly("127.0.0.1:2379");
   }
 
   @Test
@@ -77,7 +80,7 @@ class GatewayPropertiesTest {
   void peerUrls_showWhetherTheMembersUseTls(String bundle, boolean usesTls) {
     MockEnvironment environment = new MockEnvironment();
     TestPropertyValues.of("replistore.tls.bundle=" + bundle).applyTo(environment);
-    WrittenProperties properties = PropertyReader.read(environment);
+    Settings properties = PropertyReader.read(environment);
 
     assertThat(GatewayConfiguration.config(properties, new TlsBundles(() -> null)).peersUseTls())
         .isEqualTo(usesTls);

@@ -6,16 +6,19 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.InvalidConfigException;
+import io.replistore.api.maintenance.AutoCompaction;
 import io.replistore.core.BackupFolder;
+import io.replistore.core.internal.common.settings.ConnectionOptions;
+import io.replistore.core.internal.common.settings.Options;
+import io.replistore.core.internal.common.settings.ServiceOptions;
+import io.replistore.core.internal.common.settings.Settings;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.spring.internal.properties.PropertyReader;
-import io.replistore.spring.internal.properties.ReplistoreProperties;
 import io.replistore.spring.internal.store.InstanceRegistration;
 import io.replistore.spring.internal.store.MemberFactory;
 import io.replistore.spring.internal.store.StoreFailureAnalyzer;
 import io.replistore.spring.internal.store.TlsBundles;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -61,8 +64,8 @@ class PropertiesTest {
                 StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME, variables));
   }
 
-  private ReplistoreProperties bound() {
-    return PropertyReader.read(environment).bound();
+  private Settings read() {
+    return PropertyReader.read(environment);
   }
 
   private RaftStoreConfig config() {
@@ -176,7 +179,7 @@ class PropertiesTest {
         .addFirst(
             new MapPropertySource("profile", Map.of("replistore.peers.node-a", "127.0.0.1:7400")));
 
-    assertThat(bound().peers()).containsExactly("node-a=127.0.0.1:7400");
+    assertThat(read().get(ConnectionOptions.PEERS)).containsExactly("node-a=127.0.0.1:7400");
   }
 
   @Test
@@ -289,7 +292,7 @@ class PropertiesTest {
   void quota_anySpelling_isBinary(String text) {
     set("quota", text);
 
-    assertThat(bound().quota().toBytes()).isEqualTo(2L << 30);
+    assertThat(read().get(Options.QUOTA)).isEqualTo(2L << 30);
   }
 
   @Test
@@ -309,9 +312,9 @@ class PropertiesTest {
     assertThat(config().corruptionCheckInterval()).isZero();
     assertThat(config().selfRepair()).isFalse();
     assertThat(config().dataDirectory()).isEqualTo(Path.of("data").toAbsolutePath());
-    assertThat(bound().history()).isEqualTo(Duration.ZERO);
-    assertThat(bound().quota().toBytes()).isZero();
-    assertThat(bound().backup().every()).hasHours(1);
+    assertThat(config().autoCompaction()).isEqualTo(AutoCompaction.off());
+    assertThat(read().get(Options.QUOTA)).isZero();
+    assertThat(read().get(ServiceOptions.BACKUP_EVERY)).hasHours(1);
   }
 
   @Test
@@ -339,7 +342,7 @@ class PropertiesTest {
 
   @Test
   void variables_empty_areUnset() {
-    ReplistoreProperties unset = bound();
+    Settings unset = read();
     variables(
         Stream.of(
                 "MODE",
@@ -359,7 +362,7 @@ class PropertiesTest {
                 "GATEWAY_LISTEN")
             .collect(Collectors.toMap(name -> "REPLISTORE_" + name, name -> "")));
 
-    assertThat(bound()).isEqualTo(unset);
+    assertThat(read().values()).isEqualTo(unset.values());
   }
 
   @Test
@@ -377,7 +380,7 @@ class PropertiesTest {
             "REPLISTORE_DATA_DIRECTORY",
             "other"));
 
-    assertThat(bound().dataDirectory()).isEqualTo(Path.of("other"));
+    assertThat(read().get(ConnectionOptions.DATA_DIRECTORY)).isEqualTo(Path.of("other"));
   }
 
   @Test

@@ -5,6 +5,7 @@ import io.replistore.api.coordination.SessionOptions;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.internal.MessageText;
 import io.replistore.core.internal.common.memory.MemoryBudget;
+import io.replistore.core.internal.common.settings.Options;
 import io.replistore.core.internal.recipes.session.SafetyMargins;
 import java.time.Duration;
 import java.util.Optional;
@@ -20,7 +21,8 @@ public record StoreSettings(
     Duration sessionTtl,
     Optional<Duration> sessionSafetyMargin,
     MemoryBudget memory) {
-  public static final Duration REQUEST_TIMEOUT_DEFAULT = Duration.ofSeconds(5);
+  public static final Duration REQUEST_TIMEOUT_DEFAULT =
+      Options.REQUEST_TIMEOUT.byDefault().orElseThrow();
 
   public StoreSettings {
     checkSessionTtl(sessionTtl, limits);

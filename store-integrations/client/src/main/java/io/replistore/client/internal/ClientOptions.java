@@ -1,41 +1,45 @@
 package io.replistore.client.internal;
 
+import static io.replistore.core.internal.common.settings.ConnectionOptions.CLIENT_PASSWORD;
+import static io.replistore.core.internal.common.settings.ConnectionOptions.CLIENT_USER;
+
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.client.ClientTls;
-import io.replistore.core.internal.common.settings.Options;
+import io.replistore.client.RemoteStoreConfig;
+import io.replistore.core.internal.common.settings.ConnectionOptions;
+import io.replistore.core.internal.common.settings.PemOptions;
 import io.replistore.core.internal.common.settings.Settings;
 import io.replistore.core.internal.common.settings.Typos;
-import java.nio.file.Path;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /** Passes the properties that need a conversion to the setters of a client's builder. */
-public record ClientOptions(BiConsumer<String, Supplier<char[]>> login, Consumer<ClientTls> tls) {
+public final class ClientOptions {
   private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{[\\w.-]+}");
-  private static final String CERTIFICATE = "client.tls.certificate";
-  private static final String KEY = "client.tls.private-key";
-  private static final String CA = "client.tls.trusted-ca";
 
-  public void apply(Settings settings) {
-    if (settings.hasAny("client.user", "client.password")) {
-      String user = settings.required("client.user", String.class, "client.password");
-      String password = settings.required("client.password", String.class, "client.user");
+  private ClientOptions() {}
+
+  public static RemoteStoreConfig.Builder apply(
+      Settings settings, RemoteStoreConfig.Builder builder) {
+    settings.find(ConnectionOptions.MEMBER).ifPresent(builder::name);
+    settings.find(ConnectionOptions.CLIENT_ENDPOINTS).ifPresent(builder::endpoints);
+    if (settings.hasAny(CLIENT_USER, CLIENT_PASSWORD)) {
+      String user = settings.required(CLIENT_USER, CLIENT_PASSWORD.property());
+      String password = settings.required(CLIENT_PASSWORD, CLIENT_USER.property());
       if (PLACEHOLDER.matcher(password).matches()) {
         throw new InvalidConfigException(
-            Options.PASSWORD, Typos.HIDDEN, "is an unresolved placeholder; define it");
+            CLIENT_PASSWORD.property(), Typos.HIDDEN, "is an unresolved placeholder; define it");
       }
-      login.accept(user, password::toCharArray);
+      builder.user(user, password::toCharArray);
     }
-    if (settings.hasAny(CERTIFICATE, KEY)) {
-      tls.accept(
+    PemOptions files = ConnectionOptions.CLIENT_TLS;
+    if (settings.hasAny(files.certificate(), files.privateKey())) {
+      return builder.tls(
           ClientTls.pemFiles(
-              settings.required(CERTIFICATE, Path.class, KEY),
-              settings.required(KEY, Path.class, CERTIFICATE),
-              settings.required(CA, Path.class, CERTIFICATE)));
-    } else {
-      settings.get(CA, Path.class).map(ClientTls::trusting).ifPresent(tls);
+              settings.required(files.certificate(), files.privateKey().property()),
+              settings.required(files.privateKey(), files.certificate().property()),
+              settings.required(files.trustedCa(), files.certificate().property())));
     }
+    settings.find(files.trustedCa()).map(ClientTls::trusting).ifPresent(builder::tls);
+    return builder;
   }
 }

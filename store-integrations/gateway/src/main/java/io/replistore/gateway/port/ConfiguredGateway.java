@@ -41,13 +41,7 @@ public final class ConfiguredGateway implements OpenGateway {
       Optional<String> rootPassword,
       boolean peersUseTls) {
     this.rootPassword = rootPassword;
-    GatewayConfig.Builder builder = GatewayConfig.builder();
-    values.forEach((name, value) -> set(builder, name, value));
-    tls.ifPresent(contexts -> builder.tls(new GatewayTls(contexts, true)));
-    if (peersUseTls) {
-      builder.peersUseTls();
-    }
-    config = builder.build();
+    config = config(values, tls, peersUseTls);
     try {
       server = GatewayServer.open(store, config, rootPassword.isPresent());
     } catch (AddressInUseException e) {
@@ -62,6 +56,18 @@ public final class ConfiguredGateway implements OpenGateway {
           ? new InvalidConfigException(SECTION + "listen-for-metrics", e.value(), e.reason())
           : e;
     }
+  }
+
+  /** The configuration that the properties describe, also for the Spring Boot starter. */
+  public static GatewayConfig config(
+      Map<String, Object> values, Optional<Supplier<SSLContext>> tls, boolean peersUseTls) {
+    GatewayConfig.Builder builder = GatewayConfig.builder();
+    values.forEach((name, value) -> set(builder, name, value));
+    tls.ifPresent(contexts -> builder.tls(new GatewayTls(contexts, true)));
+    if (peersUseTls) {
+      builder.peersUseTls();
+    }
+    return builder.build();
   }
 
   private static void set(GatewayConfig.Builder builder, String name, Object value) {

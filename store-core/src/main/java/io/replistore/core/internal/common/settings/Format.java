@@ -1,75 +1,82 @@
 package io.replistore.core.internal.common.settings;
 
 import io.replistore.api.error.InvalidConfigException;
-import io.replistore.api.internal.Log;
+import io.replistore.api.internal.Names;
 import io.replistore.api.internal.TypedText;
-import io.replistore.core.internal.common.log.Slf4jLog;
-import java.util.Set;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The type of a property's value, and its grammar with and without Spring. */
-public enum Format {
-  TEXT,
-  LIST,
-  FLAG,
-  INT,
-  LONG,
-  SIZE,
-  DURATION,
-  PATH,
-  /** Only the starter reads the property, or the section. */
-  SPRING;
+/**
+ * The type of a property's value, and its grammar with and without Spring.
+ *
+ * @param <T> the type of the parsed value
+ */
+public final class Format<T> {
+  public static final Format<String> TEXT = new Format<>(String.class, (_, text) -> text);
+  public static final Format<List<String>> LIST =
+      new Format<>(List.class, (_, text) -> items(text));
+  public static final Format<Boolean> FLAG = new Format<>(Boolean.class, Format::flag);
+  public static final Format<Integer> INT =
+      new Format<>(Integer.class, (name, text) -> number(name, text, Math::toIntExact));
+  public static final Format<Long> LONG =
+      new Format<>(Long.class, (name, text) -> number(name, text, Long::valueOf));
+  public static final Format<Long> SIZE = new Format<>(Long.class, ValueFormats::size);
+  public static final Format<Duration> TIMEOUT =
+      new Format<>(Duration.class, ValueFormats::timeout);
 
-  private static final Log log = Slf4jLog.of(Format.class);
+  /** A duration that people think of in minutes or hours. */
+  public static final Format<Duration> PERIOD = new Format<>(Duration.class, ValueFormats::period);
 
-  /**
-   * These name keys in the store. Without its quotes, an upgraded instance would join another
-   * election than the others, or read another configuration.
-   */
-  private static final Set<String> VERBATIM =
-      Set.of("replistore.elections", "replistore.config.prefix", "replistore.registration.service");
+  /** A file that is only read, so under Spring it may be on the class path. */
+  public static final Format<Path> FILE = new Format<>(Path.class, PathText::parse);
 
-  public static boolean isVerbatim(String name) {
-    return VERBATIM.contains(name);
+  public static final Format<Path> DIRECTORY = new Format<>(Path.class, PathText::parse);
+
+  private final Class<?> type;
+  private final BiFunction<String, String, T> parser;
+
+  Format(Class<?> type, BiFunction<String, String, T> parser) {
+    this.type = type;
+    this.parser = parser;
   }
 
-  /**
-   * The text that the user meant; empty if the property counts as unset.
-   *
-   * @param place where it was written, to follow the name in a warning; may be empty
-   */
-  public String normalize(String name, String written, String place) {
-    if (this == PATH && !SettingsReader.mayBePassword(name)) {
-      return PathText.normalize(name, written.strip(), place);
-    }
-    String text = ValueFormats.unquote(written);
-    if (!isVerbatim(name)) {
-      ValueFormats.requireLiteral(name, SettingsReader.withoutCredentials(name, text));
-      return text;
-    }
-    if (!text.equals(written)) {
-      log.warn("{}{} has quotes, which are part of its value", name, place);
-    } else if (ValueFormats.COMMENT.matcher(text).find()) {
-      log.warn("{}{} has a comment, which is part of its value", name, place);
-    }
-    return written;
+  /** The name of a constant, regardless of case and separators. */
+  static <E extends Enum<E>> Format<E> constant(Class<E> type) {
+    return new Format<>(
+        type,
+        (name, text) ->
+            Stream.of(type.getEnumConstants())
+                .filter(one -> Names.distance(one.name(), text) == 0)
+                .findFirst()
+                .orElseThrow(
+                    () -> new InvalidConfigException(name, text, "must be " + oneOf(type))));
   }
 
-  /** The value of a normalized text. */
-  public Object parse(String name, String text) {
-    return switch (this) {
-      case TEXT, SPRING -> text;
-      case LIST ->
-          Stream.of(text.split(","))
-              .map(ValueFormats::unquote)
-              .filter(item -> !item.isEmpty())
-              .toList();
-      case FLAG -> flag(name, text);
-      case INT, LONG -> number(name, text);
-      case SIZE -> ValueFormats.size(name, text);
-      case DURATION -> ValueFormats.duration(name, text);
-      case PATH -> PathText.parse(name, text);
-    };
+  /** The constants of an enum, to follow "must be". */
+  public static String oneOf(Class<?> type) {
+    return "one of " + List.of(type.getEnumConstants()).toString().toLowerCase(Locale.ROOT);
+  }
+
+  /** The type that the text resembles, by which an IDE checks and completes it. */
+  public Class<?> type() {
+    return type;
+  }
+
+  /** The value of a text without quotes. {@code name} is for messages. */
+  public T parse(String name, String text) {
+    return parser.apply(name, text);
+  }
+
+  private static List<String> items(String text) {
+    return Stream.of(text.split(","))
+        .map(ValueFormats::unquote)
+        .filter(item -> !item.isEmpty())
+        .toList();
   }
 
   private static boolean flag(String name, String text) {
@@ -80,13 +87,9 @@ public enum Format {
     }
   }
 
-  private Number number(String name, String text) {
+  private static <N> N number(String name, String text, Function<Long, N> narrowing) {
     try {
-      long number = TypedText.number(text.replaceAll("\\p{javaWhitespace}", ""));
-      if (this == INT) {
-        return Math.toIntExact(number);
-      }
-      return number;
+      return narrowing.apply(TypedText.number(text.replaceAll("\\p{javaWhitespace}", "")));
     } catch (NumberFormatException | ArithmeticException e) {
       throw new InvalidConfigException(name, text, "must be a whole number");
     }

@@ -1,93 +1,180 @@
 package io.replistore.core.internal.common.settings;
 
-import io.replistore.api.StoreLimits;
-import java.lang.invoke.MethodType;
-import java.lang.reflect.Method;
+import io.replistore.api.error.InvalidConfigException;
+import io.replistore.api.internal.Names;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiFunction;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /**
- * A row of {@link Options}.
+ * The declaration of an option, from which the builders, the readers of properties and the IDE
+ * metadata take all that they know about it. Only its declaration changes it.
  *
- * @param property the full name of a property, or of a section
- * @param setter the builder method; a name, because the builder's module may be absent. Empty for a
- *     property of the starter itself
- * @param modes where the property has an effect
- * @param format the type of the value
- * @param isDirect whether {@link Settings#applyTo} calls the setter
- * @param errorNames the options that the library's errors name if this property is invalid
- * @param conversion makes the setter's argument from the value and the builder's limits
+ * @param <T> the type of the value
  */
-public record Option(
-    String property,
-    String setter,
-    Set<StoreKind> modes,
-    Format format,
-    boolean isDirect,
-    List<String> errorNames,
-    BiFunction<Object, StoreLimits, Object> conversion) {
+public final class Option<T> {
+  static final String PREFIX = "replistore.";
 
-  static Option option(String property, String setter, Format format, StoreKind... modes) {
-    return new Option(
-        Options.PREFIX + property,
-        setter,
-        Set.of(modes),
-        format,
-        format != Format.SPRING,
-        List.of(setter),
-        (value, limits) ->
-            value instanceof List<?> items
-                ? items.stream().map(String::valueOf).toArray(String[]::new)
-                : value);
+  /** The exceptions from the usual way to read a property. */
+  public enum Trait {
+    /**
+     * Keeps its quotes, because it names keys in the store. Without them, an upgraded instance
+     * would join another election than the others, or read another configuration.
+     */
+    VERBATIM,
+    /** Is neither trimmed nor shown. */
+    SECRET,
+    /** Users give a password in place of this file, so no message shows the value. */
+    MAY_BE_SECRET,
+    /** Has URLs, whose credentials no message shows. */
+    URLS,
+    /** A list of {@code name=host:port}, which may also be written as a map. */
+    MAP,
+    /** Only {@code RaftService} reads it. */
+    WITHOUT_SPRING
   }
 
-  static Option ofStarter(String property, StoreKind... modes) {
-    return option(property, "", Format.SPRING, modes);
+  private record Rule<T>(Predicate<T> isValid, String reason) {}
+
+  private final String property;
+  private final Format<T> format;
+  private final List<Rule<T>> rules = new ArrayList<>();
+  private Set<StoreKind> kinds = Set.of();
+  private Set<Trait> traits = Set.of();
+  private String meaning = "";
+  private String method;
+  private List<String> errorNames;
+  private Optional<T> byDefault = Optional.empty();
+
+  Option(String name, Format<T> format) {
+    this.property = PREFIX + name;
+    this.format = format;
+    this.method =
+        Pattern.compile("-(.)")
+            .matcher(name.substring(name.lastIndexOf('.') + 1))
+            .replaceAll(word -> word.group(1).toUpperCase(Locale.ROOT));
+    this.errorNames = List.of(method);
   }
 
-  /** For a setter that the builder's module calls, with its own types or several values. */
-  Option indirect() {
-    return new Option(property, setter, modes, format, false, errorNames, conversion);
+  /** What an IDE shows for the property. */
+  Option<T> means(String text) {
+    meaning = text;
+    return this;
   }
 
-  Option reportedAs(String... names) {
-    return new Option(property, setter, modes, format, isDirect, List.of(names), conversion);
+  Option<T> byDefault(T value) {
+    byDefault = Optional.of(value);
+    return this;
   }
 
-  Option converted(BiFunction<Object, StoreLimits, Object> other) {
-    return new Option(property, setter, modes, format, isDirect, errorNames, other);
+  Option<T> on(StoreKind... stores) {
+    kinds = Set.of(stores);
+    return this;
   }
 
-  public boolean covers(String name) {
-    return name.equals(property) || name.startsWith(property + ".");
+  Option<T> with(Trait... exceptions) {
+    traits = Set.of(exceptions);
+    return this;
   }
 
-  /** Returns the setter's result, because a builder may be immutable. */
-  Object apply(Object builder, Object argument) {
-    for (Method method : builder.getClass().getMethods()) {
-      if (method.getName().equals(setter) && method.getReturnType() == builder.getClass()) {
-        List<Class<?>> types =
-            MethodType.methodType(void.class, method.getParameterTypes()).wrap().parameterList();
-        if (types.isEmpty() && argument instanceof Boolean isOn) {
-          return isOn ? call(method, builder) : builder;
-        }
-        if (types.size() == 1 && types.getFirst().isInstance(argument)) {
-          return call(method, builder, argument);
-        }
+  /** For a builder method that is not the property's name in camel case. */
+  Option<T> setBy(String name) {
+    method = name;
+    return reportedAs(name);
+  }
+
+  /** The options that the library's errors name if this property is invalid. */
+  Option<T> reportedAs(String... names) {
+    errorNames = List.of(names);
+    return this;
+  }
+
+  Option<T> requiring(Predicate<T> isValid, String reason) {
+    rules.add(new Rule<>(isValid, reason));
+    return this;
+  }
+
+  Option<T> atLeast(Comparable<T> min) {
+    return requiring(value -> min.compareTo(value) <= 0, "must be at least " + min);
+  }
+
+  Option<T> atMost(Comparable<T> max) {
+    return requiring(value -> max.compareTo(value) >= 0, "must be at most " + max);
+  }
+
+  Option<T> between(Comparable<T> min, Comparable<T> max) {
+    return requiring(
+        value -> min.compareTo(value) <= 0 && max.compareTo(value) >= 0,
+        "must be from " + min + " to " + max);
+  }
+
+  /** For a duration whose zero turns something off. */
+  Option<T> zeroOrBetween(Comparable<T> min, Comparable<T> max) {
+    Rule<T> range = between(min, max).rules.removeLast();
+    return requiring(range.isValid().or(Duration.ZERO::equals), range.reason());
+  }
+
+  /** The full name, such as {@code replistore.catch-up-timeout}. */
+  public String property() {
+    return property;
+  }
+
+  /** The name in a builder, such as {@code catchUpTimeout}. */
+  public String method() {
+    return method;
+  }
+
+  public Format<T> format() {
+    return format;
+  }
+
+  public String meaning() {
+    return meaning;
+  }
+
+  /** Empty if the option is required, is off by default, or derives its default from others. */
+  public Optional<T> byDefault() {
+    return byDefault;
+  }
+
+  public boolean appliesTo(StoreKind kind) {
+    return kinds.contains(kind);
+  }
+
+  public boolean has(Trait trait) {
+    return traits.contains(trait);
+  }
+
+  /** Whether the property is {@code replistore.<section>.*}. */
+  public boolean isIn(String section) {
+    return property.startsWith(PREFIX + section + ".");
+  }
+
+  /** Whether {@code name} is the property, in any spelling. */
+  boolean isNamed(String name) {
+    return Names.letters(name).equals(Names.letters(property));
+  }
+
+  boolean isReportedAs(String name) {
+    return errorNames.contains(name);
+  }
+
+  /** Throws if {@code value} is out of range. */
+  void check(T value) {
+    for (Rule<T> rule : rules) {
+      if (!rule.isValid().test(value)) {
+        throw new InvalidConfigException(method, value.toString(), rule.reason());
       }
     }
-    throw new IllegalStateException(
-        "%s has no method %s for %s; use the same version of all Replistore modules"
-            .formatted(builder.getClass().getName(), setter, property));
   }
 
-  private static Object call(Method method, Object builder, Object... arguments) {
-    try {
-      return Objects.requireNonNull(method.invoke(builder, arguments));
-    } catch (ReflectiveOperationException e) {
-      throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e);
-    }
+  @Override
+  public String toString() {
+    return property;
   }
 }

@@ -4,46 +4,133 @@ import io.replistore.api.StoreLimits;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.internal.MessageText;
 import io.replistore.core.internal.common.tls.Plaintext;
+import java.util.AbstractMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Parsed properties, by their full names.
+ * The values of options, from a builder's methods or from properties. Immutable.
  *
- * @param values each in the type of its {@link Format}
- * @param texts what the user wrote, even if it is empty, without secrets
+ * @param values by the full names of the properties
+ * @param texts for the values from properties, what the user wrote, even if it is empty, without
+ *     secrets
+ * @param isRead whether properties were read, so that an error names a missing one
  */
-public record Settings(StoreKind mode, Map<String, Object> values, Map<String, String> texts) {
-  /** The value of the property {@code replistore.<name>}. */
-  public <T> Optional<T> get(String name, Class<T> type) {
-    return Optional.ofNullable(values.get(Options.PREFIX + name)).map(type::cast);
+public record Settings(
+    StoreKind mode, Map<String, Object> values, Map<String, String> texts, boolean isRead) {
+  /** Carries parsed properties through a builder's {@code settings(Map...)}. */
+  static final class Source extends AbstractMap<String, String> {
+    final Settings settings;
+
+    private Source(Settings settings) {
+      this.settings = settings;
+    }
+
+    @Override
+    public Set<Entry<String, String>> entrySet() {
+      return settings.texts.entrySet();
+    }
   }
 
-  /** The value of a property without which {@code other} has no effect. */
-  public <T> T required(String name, Class<T> type, String other) {
-    return get(name, type)
+  public static Settings none(StoreKind mode) {
+    return new Settings(mode, Map.of(), Map.of(), false);
+  }
+
+  /** The value, if the option is set. */
+  @SuppressWarnings("unchecked") // Each value is stored under an option of its type.
+  public <T> Optional<T> find(Option<T> option) {
+    return Optional.ofNullable((T) values.get(option.property()));
+  }
+
+  /** The value, or else the default. Throws if there is neither. */
+  public <T> T get(Option<T> option) {
+    return find(option)
+        .or(option::byDefault)
+        .orElseThrow(() ->
+            new InvalidConfigException(option.method(), MessageText.NOTHING, "must be given"));
+  }
+
+  /** The value of an option without which the property {@code other} has no effect. */
+  public <T> T required(Option<T> option, String other) {
+    return find(option)
         .orElseThrow(() ->
             new InvalidConfigException(
-                Options.PREFIX + name, "", "must be set together with " + Options.PREFIX + other));
+                option.property(), "", "must be set together with " + other));
   }
 
-  public boolean hasAny(String... names) {
-    return Stream.of(names).anyMatch(name -> values.containsKey(Options.PREFIX + name));
+  public boolean hasAny(Option<?>... options) {
+    return Stream.of(options).anyMatch(option -> find(option).isPresent());
   }
 
-  /** Calls the setters of the direct options. A quota replaces that of {@code limits}. */
-  public <B> B applyTo(Class<B> type, B builder, StoreLimits limits) {
-    Object result = builder;
-    for (Option option : Options.of(mode).filter(Option::isDirect).toList()) {
-      Object value = values.get(option.property());
-      if (value != null) {
-        result = option.apply(result, option.conversion().apply(value, limits));
+  public OptionalLong memoryBytes() {
+    return find(Options.MEMORY_BYTES).map(OptionalLong::of).orElse(OptionalLong.empty());
+  }
+
+  /** {@code limits} with the quota, if that is set. */
+  public StoreLimits withQuota(StoreLimits limits) {
+    return find(Options.QUOTA)
+        .map(bytes -> limits.toBuilder().quotaBytes(bytes).build())
+        .orElse(limits);
+  }
+
+  /** With a value from code. */
+  public <T> Settings with(Option<T> option, T value) {
+    Settings next = new Settings(mode, new HashMap<>(values), new HashMap<>(texts), isRead);
+    next.values.put(option.property(), Objects.requireNonNull(value, option.method()));
+    next.texts.remove(option.property());
+    return next;
+  }
+
+  /** With a default that derives from other options. */
+  public <T> Settings withDefault(Option<T> option, T value) {
+    return hasAny(option) ? this : with(option, value);
+  }
+
+  /** With the properties of {@code read}. False does not undo a call such as neverVotes(). */
+  public Settings with(Settings read) {
+    Settings next = new Settings(mode, new HashMap<>(values), new HashMap<>(texts), true);
+    for (Option<?> option : Options.ofBuilder(mode).toList()) {
+      String name = option.property();
+      Object value = read.values.get(name);
+      if (value != null
+          && !(value.equals(false) && option.byDefault().equals(Optional.of(false)))) {
+        next.values.put(name, value);
+        next.texts.remove(name);
+      }
+      if (read.texts.containsKey(name)) {
+        next.texts.putIfAbsent(name, read.texts.get(name));
       }
     }
-    return type.cast(result);
+    return next;
+  }
+
+  /** These settings as the only argument of a builder's {@code settings(Map...)}. */
+  public Map<String, String> asSource() {
+    return new Source(this);
+  }
+
+  /** Throws if a value of the builder is out of its range. */
+  public void check() {
+    Options.ofBuilder(mode).forEach(this::check);
+  }
+
+  private <T> void check(Option<T> option) {
+    find(option).ifPresent(option::check);
+  }
+
+  /** Rejects what Spring, Kubernetes or a shell should have expanded in {@code options}. */
+  public void requireExpanded(Stream<Option<?>> options) {
+    options
+        .map(Option::property)
+        .forEach(name -> ValueFormats.requireExpanded(name, texts.getOrDefault(name, "")));
   }
 
   /** With a variable that was not filled in, each instance would bootstrap its own cluster. */
@@ -67,12 +154,12 @@ public record Settings(StoreKind mode, Map<String, Object> values, Map<String, S
       return step.get();
     } catch (InvalidConfigException e) {
       boolean isMissing = e.value().equals(MessageText.NOTHING) || e.value().equals("[]");
-      throw Options.of(mode)
-          .filter(option -> isMissing && option.setter().equals(e.option()))
+      throw Options.ofBuilder(mode)
+          .filter(option -> isRead && isMissing && option.method().equals(e.option()))
           .findFirst()
           .map(option -> restated(e, option.property(), e.value(), e.reason()))
           .orElseGet(
-              () -> translate(e, Options.PREFIX + (mode == StoreKind.CLIENT ? "client." : "")));
+              () -> translate(e, Option.PREFIX + (mode == StoreKind.CLIENT ? "client." : "")));
     }
   }
 
@@ -103,10 +190,12 @@ public record Settings(StoreKind mode, Map<String, Object> values, Map<String, S
   /** Prefers a property that contains the rejected value; for a name, requires one. */
   private Optional<String> origin(InvalidConfigException failure) {
     List<String> set =
-        Options.origins(failure.option(), mode)
+        Options.all()
+            .filter(option -> option.appliesTo(mode) && option.isReportedAs(failure.option()))
+            .map(Option::property)
             .filter(property -> !texts.getOrDefault(property, "").isEmpty())
             .toList();
-    boolean isName = failure.option().equals(Options.MEMBER_NAME);
+    boolean isName = failure.option().equals(ConnectionOptions.MEMBER_NAME);
     return set.stream()
         .filter(property -> texts.getOrDefault(property, "").contains(failure.value()))
         .findFirst()
@@ -114,7 +203,7 @@ public record Settings(StoreKind mode, Map<String, Object> values, Map<String, S
   }
 
   /** Has no cause: Spring reports the root cause, which would name the option again. */
-  private InvalidConfigException restated(
+  private static InvalidConfigException restated(
       InvalidConfigException failure, String property, String text, String reason) {
     boolean isPart = !text.equals(failure.value()) && text.contains(failure.value());
     InvalidConfigException restated =
@@ -122,6 +211,16 @@ public record Settings(StoreKind mode, Map<String, Object> values, Map<String, S
             property, text, isPart ? "has \"" + failure.value() + "\", which " + reason : reason);
     restated.setStackTrace(failure.getStackTrace());
     return restated;
+  }
+
+  /** Each of the {@link Options#scalars} as {@code method=value}. */
+  public String describe() {
+    return Options.scalars(mode)
+        .map(option ->
+            option.method()
+                + "="
+                + (hasAny(option) || option.byDefault().isPresent() ? get(option) : "none"))
+        .collect(Collectors.joining(", "));
   }
 
   /** Omits the values, which may include a password. */

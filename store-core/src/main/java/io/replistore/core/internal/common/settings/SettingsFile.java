@@ -48,7 +48,8 @@ record SettingsFile(Map<String, String> values, Map<String, String> places) {
   }
 
   private static String valueOf(Line line) throws IOException {
-    if (!Options.has(line.name(), Format.PATH)) {
+    Option<?> option = Options.named(line.name()).orElse(null);
+    if (option == null || option.format().type() != Path.class) {
       return load(line.text());
     }
     if (WINDOWS_PATH.matcher(line.text()).find()) {
@@ -60,7 +61,7 @@ record SettingsFile(Map<String, String> values, Map<String, String> places) {
     }
     String literal = load(line.text());
     String meant = load(line.text().replaceAll(SEPARATOR, "/"));
-    return literal.equals(meant) || SettingsReader.mayBePassword(line.name())
+    return literal.equals(meant) || option.has(Option.Trait.MAY_BE_SECRET)
         ? literal
         : PathText.choose(
             line.name(), ValueFormats.unquote(literal), ValueFormats.unquote(meant), line.place());

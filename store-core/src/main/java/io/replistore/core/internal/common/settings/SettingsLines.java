@@ -1,6 +1,7 @@
 package io.replistore.core.internal.common.settings;
 
 import io.replistore.api.error.InvalidConfigException;
+import io.replistore.api.internal.Names;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,7 +63,7 @@ final class SettingsLines {
     while (isContinued(lines.get(last)) && ++last < lines.size()) {
       Matcher own = OWN.matcher(lines.get(last).strip());
       // The application may continue a list of loggers or of property names.
-      if (own.lookingAt() && own.end() < own.regionEnd() && Options.isInTable(own.group(1))) {
+      if (own.lookingAt() && own.end() < own.regionEnd() && isProperty(own.group(1))) {
         throw invalid(
             own.group(1),
             last,
@@ -71,6 +72,13 @@ final class SettingsLines {
       }
     }
     return Math.min(last, lines.size() - 1);
+  }
+
+  /** Whether {@code name} is a property, or an entry of one. */
+  private static boolean isProperty(String name) {
+    return !name.contains(",")
+        && Options.all()
+            .anyMatch(option -> Names.letters(name).startsWith(Names.letters(option.property())));
   }
 
   private void requireComplete(String name, int first, int last) {
@@ -84,7 +92,9 @@ final class SettingsLines {
           "ends with a backslash, which makes the next line part of its value; remove the backslash, or double it if it ends a path");
     }
     int next = next(last + 1);
-    if (Options.has(name, Format.LIST) && next < lines.size() && isItem(next, first, last)) {
+    boolean isList =
+        Options.named(name).filter(option -> option.format() == Format.LIST).isPresent();
+    if (isList && next < lines.size() && isItem(next, first, last)) {
       throw invalid(
           name,
           next,

@@ -1,29 +1,26 @@
 package io.replistore.core.internal.common.settings;
 
 import io.replistore.api.error.InvalidConfigException;
-import io.replistore.api.internal.Log;
-import io.replistore.api.internal.Names;
-import io.replistore.core.internal.common.log.Slf4jLog;
+import io.replistore.core.internal.common.settings.Option.Trait;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads {@link Settings} without Spring. Names match regardless of case and separators. */
 public final class SettingsReader {
-  private static final Log log = Slf4jLog.of(SettingsReader.class);
-
-  /** {@link Properties#load} leaves a byte order mark in the first key. */
+  /** An application's own {@link Properties#load} leaves a byte order mark in the first key. */
   private static final Pattern OWN_NAME =
       Pattern.compile("(?i)\\P{ASCII}*\\h*(replistore[._]\\P{Cc}*)");
 
@@ -31,86 +28,94 @@ public final class SettingsReader {
   private static final Pattern MEMBER =
       Pattern.compile("(replistore\\.\\w+)\\.(?!\\d+$)([\\w.-]+)");
 
+  /** The text of a property, and the words that follow its name in a message. */
+  private record Written(String text, String place) {}
+
   private final StoreKind mode;
-  private final Map<String, Format> known = new TreeMap<>();
-  private final Map<String, String> texts = new TreeMap<>();
+  private final List<Option<?>> known;
+  private final Map<String, Written> written = new HashMap<>();
   private final Map<String, Map<String, String>> members = new HashMap<>();
 
-  /** The line of each value that comes from the file. */
-  private final Map<String, String> places = new HashMap<>();
-
-  private SettingsReader(StoreKind mode) {
+  private SettingsReader(StoreKind mode, Stream<Option<?>> known) {
     this.mode = mode;
-    Options.of(mode)
-        .filter(option -> option.format() != Format.SPRING)
-        .forEach(option -> known.put(option.property(), option.format()));
-    known.put("replistore.cluster", Format.TEXT); // As under Spring, a client accepts it.
+    this.known = known.toList();
   }
 
   /** Reads the file, if there is one, and then the sources; the last non-empty value wins. */
   public static Settings read(StoreKind mode, @Nullable Path file, Map<?, ?>... sources) {
-    return read(new SettingsReader(mode), file, sources);
+    if (file == null && sources.length == 1 && sources[0] instanceof Settings.Source parsed) {
+      return parsed.settings;
+    }
+    return new SettingsReader(mode, Options.ofBuilder(mode)).read(file, sources);
   }
 
-  /** The same for a member, with the {@link ServiceProperties}. */
+  /** The same for a member, with the {@link ServiceOptions}. */
   public static Settings readService(Path file, Map<?, ?>... sources) {
-    SettingsReader reader = new SettingsReader(StoreKind.RAFT);
-    reader.known.putAll(ServiceProperties.FORMATS);
-    return read(reader, file, sources);
+    Stream<Option<?>> known =
+        Stream.concat(Options.ofBuilder(StoreKind.RAFT), ServiceOptions.ALL.stream());
+    return new SettingsReader(StoreKind.RAFT, known).read(file, sources);
   }
 
-  private static Settings read(SettingsReader reader, @Nullable Path file, Map<?, ?>[] sources) {
+  private Settings read(@Nullable Path file, Map<?, ?>[] sources) {
     if (file != null) {
       SettingsFile read = SettingsFile.read(file);
-      reader.add(read.values(), true, name -> read.places().getOrDefault(name, ""));
+      add(read.values(), read.places());
     }
     for (Map<?, ?> source : sources) {
-      reader.add(source, false, name -> "");
+      add(source, Map.of());
     }
-    return reader.parse();
+    SettingsParser parser = new SettingsParser(mode, false);
+    for (Option<?> option : known) {
+      Written one = written.get(option.property());
+      if (one != null) {
+        parser.add(option, one.text(), one.place());
+      }
+    }
+    return parser.settings();
   }
 
-  private Optional<String> propertyOf(String name) {
-    String letters = Names.letters(name);
-    return known.keySet().stream().filter(one -> Names.letters(one).equals(letters)).findFirst();
-  }
-
-  private void add(Map<?, ?> source, boolean isFile, UnaryOperator<String> placeOf) {
-    Map<String, String> set = new HashMap<>();
+  /** {@code places} is empty unless the source is the file. */
+  private void add(Map<?, ?> source, Map<String, String> places) {
+    Map<String, Written> set = new HashMap<>();
     Map<String, String> unknown = new TreeMap<>();
-    Map<String, String> spellings = new HashMap<>();
     withMapsAsLists(ownEntries(source))
         .forEach((name, text) -> {
-          Optional<String> property = propertyOf(name);
-          if (property.isEmpty()) {
+          Written one = new Written(text, places.getOrDefault(name, ""));
+          Optional<Option<?>> option = find(name);
+          if (option.isEmpty()) {
             unknown.put(name, ValueFormats.unquote(text));
-          } else if (!set.computeIfAbsent(property.get(), _ -> text).equals(text)) {
-            throw at(placeOf.apply(name), inTwoSpellings(name));
-          } else {
-            spellings.put(property.get(), name);
+          } else if (!set.computeIfAbsent(option.get().property(), _ -> one).text().equals(text)) {
+            throw at(one.place(), inTwoSpellings(name));
           }
         });
-    if (!ValueFormats.unquote(set.getOrDefault(Options.PREFIX + "join", "")).isEmpty()) {
+    set.forEach(
+        (name, one) -> written.merge(name, one, (old, _) -> isEmpty(name, one) ? old : one));
+    String join = ConnectionOptions.JOIN.property();
+    if (set.containsKey(join) && !isEmpty(join, set.get(join))) {
       // So a further member can use the file of the initial ones. It never bootstraps a cluster.
-      texts.remove(Options.PREFIX + "peers");
+      written.compute(ConnectionOptions.PEERS.property(), (peers, _) -> set.get(peers));
     }
-    set.forEach((name, text) -> {
-      if ((name.equals(Options.PASSWORD) ? text : ValueFormats.unquote(text)).isEmpty()) {
-        texts.putIfAbsent(name, text);
-      } else {
-        texts.put(name, text);
-        places.put(name, placeOf.apply(spellings.getOrDefault(name, name)));
-      }
-    });
     boolean isSystem = source.containsKey("java.version");
     unknown.forEach((name, text) -> {
       try {
         onUnknown(
-            name, text, !isFile && (isSystem || name.startsWith("REPLISTORE_")), set.keySet());
+            name,
+            text,
+            places.isEmpty() && (isSystem || name.startsWith("REPLISTORE_")),
+            set.keySet());
       } catch (InvalidConfigException e) {
-        throw at(placeOf.apply(name), e);
+        throw at(places.getOrDefault(name, ""), e);
       }
     });
+  }
+
+  private Optional<Option<?>> find(String name) {
+    return Options.named(name).filter(known::contains);
+  }
+
+  private boolean isEmpty(String name, Written one) {
+    boolean isSecret = find(name).orElseThrow().has(Trait.SECRET);
+    return (isSecret ? one.text() : ValueFormats.unquote(one.text())).isEmpty();
   }
 
   /** As under Spring, the entries of all sources are merged. */
@@ -119,7 +124,8 @@ public final class SettingsReader {
     entries.forEach((name, text) -> {
       Matcher member = MEMBER.matcher(name);
       String list = member.matches() ? member.group(1) : "";
-      if (!Options.MEMBER_LISTS.contains(list) || !known.containsKey(list) || text.isBlank()) {
+      if (text.isBlank()
+          || known.stream().noneMatch(one -> one.has(Trait.MAP) && one.property().equals(list))) {
         result.put(name, text);
       } else if (!entries.getOrDefault(list, "").isBlank()) {
         throw inTwoSpellings(list);
@@ -167,89 +173,38 @@ public final class SettingsReader {
 
   /** A shared source, such as the environment, may hold the names of other programs. */
   private void onUnknown(String name, String text, boolean isShared, Set<String> set) {
-    String closest = Typos.closest(name, known.keySet());
-    Optional<Option> row =
-        Options.TABLE.stream()
-            .filter(option -> isWithin(name, option) && !isReadSection(option))
-            .findFirst();
-    boolean isMode =
-        Names.distance(name, "replistore.mode") == 0 && text.equalsIgnoreCase(mode.name());
-    if (isMode || (row.isPresent() && text.isEmpty())) {
+    Optional<Option<?>> meant = Options.all().filter(option -> isWithin(name, option)).findFirst();
+    boolean isMode = StarterOptions.MODE.isNamed(name) && text.equalsIgnoreCase(mode.name());
+    if (isMode || (meant.isPresent() && text.isEmpty())) {
       return; // As under Spring, an empty value is unset.
     }
-    String reason = row.map(this::whyUnread).orElseGet(() -> Typos.reason(name, closest));
-    boolean isItem = row.filter(option -> known.containsKey(option.property())).isPresent();
-    boolean isOfTls = row.isEmpty() && !text.isEmpty() && Typos.isOfTls(name);
-    Typos.judge(
-        name,
-        closest,
-        reason,
-        isShared && !isItem && !isOfTls,
-        !text.isEmpty() && !set.contains(closest));
+    boolean isItem = meant.filter(known::contains).isPresent();
+    Typos.judge(name, text, isShared && !isItem, known, set, meant.map(this::whyUnread));
   }
 
-  /** Whether {@code name} is the option, an item of its list, or in its section. */
-  private static boolean isWithin(String name, Option option) {
-    boolean hasParts =
-        option.format() == Format.LIST
-            || option.property().matches(".*\\.(backup|config|gateway|registration)");
+  /**
+   * Whether {@code name} is the option, an item of its list, or in its section if that is unread.
+   */
+  private boolean isWithin(String name, Option<?> option) {
+    Optional<String> section =
+        Stream.of("backup", "config", "gateway", "registration")
+            .filter(one -> option.isIn(one) && known.stream().noneMatch(read -> read.isIn(one)))
+            .findFirst();
+    String start = section.map(Option.PREFIX::concat).orElse(option.property());
+    boolean hasParts = section.isPresent() || option.format() == Format.LIST;
     return name.matches(
-        "(?i)" + option.property().replaceAll("[.-]", "[._-]?") + (hasParts ? "([._\\[].*)?" : ""));
+        "(?i)" + start.replaceAll("[.-]", "[._-]?") + (hasParts ? "([._\\[].*)?" : ""));
   }
 
-  /** An unknown name in such a section is a typo, and no property of the starter. */
-  private boolean isReadSection(Option option) {
-    return known.keySet().stream().anyMatch(name -> name.startsWith(option.property() + "."));
-  }
-
-  private String whyUnread(Option option) {
-    if (option.format() == Format.SPRING) {
-      return "is only read by the Spring Boot starter; remove it, and configure that in code";
+  private String whyUnread(Option<?> option) {
+    if (known.contains(option)) {
+      return "is an item of a list; set " + option + " to all items, separated by commas";
     }
-    if (option.modes().contains(mode)) {
-      return "is an item of a list; set "
-          + option.property()
-          + " to all items, separated by commas";
+    if (Options.ofBuilders().noneMatch(option::equals)) {
+      return "is only read by the Spring Boot starter; remove it, and configure that in code";
     }
     return mode == StoreKind.CLIENT
         ? "is a property of a member; remove it, or use replistore.client.*"
         : "is a property of a client; remove it";
-  }
-
-  private Settings parse() {
-    Map<String, Object> values = new HashMap<>();
-    Map<String, String> shown = new TreeMap<>();
-    texts.forEach((name, written) -> {
-      String place = places.getOrDefault(name, "");
-      boolean isSecret = name.equals(Options.PASSWORD);
-      Format format = known.getOrDefault(name, Format.TEXT);
-      try {
-        String text = isSecret ? written : normalize(format, name, written, place);
-        shown.put(name, isSecret ? Typos.HIDDEN : withoutCredentials(name, text));
-        if (!text.isEmpty()) {
-          values.put(name, format.parse(name, text));
-        }
-      } catch (InvalidConfigException e) {
-        throw at(
-            place,
-            mayBePassword(name) ? new InvalidConfigException(name, Typos.HIDDEN, e.reason()) : e);
-      }
-    });
-    return new Settings(mode, values, shown);
-  }
-
-  private static String normalize(Format format, String name, String written, String place) {
-    String text = ValueFormats.unquote(written);
-    ValueFormats.requireExpanded(name, withoutCredentials(name, text));
-    return format.normalize(name, written, place);
-  }
-
-  /** Users give a password in place of its file, so neither errors nor warnings show the value. */
-  static boolean mayBePassword(String name) {
-    return Names.letters(name).endsWith("passwordfile");
-  }
-
-  static String withoutCredentials(String name, String text) {
-    return name.endsWith("endpoints") ? Typos.withoutCredentials(text) : text;
   }
 }

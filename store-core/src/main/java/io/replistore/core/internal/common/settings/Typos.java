@@ -5,8 +5,10 @@ import io.replistore.api.internal.Log;
 import io.replistore.api.internal.MessageText;
 import io.replistore.api.internal.Names;
 import io.replistore.core.internal.common.log.Slf4jLog;
-import java.util.Collection;
 import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -38,44 +40,42 @@ public final class Typos {
     return SERVICE_LINK.matcher(variable + "=" + value).matches();
   }
 
-  public static String closest(String name, Collection<String> known) {
-    String start = name.substring(0, Math.min(name.length(), NAME_CHARS_MAX));
-    return known.stream()
-        .min(Comparator.comparingInt(one -> Names.distance(one, start)))
-        .orElseThrow();
-  }
-
   /**
-   * Rejects an unknown name, or logs it if it may be another program's.
+   * Rejects an unknown name, or logs it if it may be another program's. Even then it is rejected if
+   * it is one letter from a property that is unset, or in a TLS section: a connection could trust
+   * the wrong CA, or be plaintext.
    *
    * @param isShared whether other programs read its source too, such as the environment
-   * @param mayBeTypo whether the name is rejected even there, if it is one letter from {@code
-   *     closest}
+   * @param set the properties that are set
+   * @param whyUnread the reason, if the name is no typo but belongs to another reader or mode
    */
   public static void judge(
-      String name, String closest, String reason, boolean isShared, boolean mayBeTypo) {
-    if (!isShared || (mayBeTypo && Names.distance(closest, name) <= 1)) {
+      String name,
+      String text,
+      boolean isShared,
+      List<Option<?>> known,
+      Set<String> set,
+      Optional<String> whyUnread) {
+    String start = name.substring(0, Math.min(name.length(), NAME_CHARS_MAX));
+    String closest =
+        known.stream()
+            .map(Option::property)
+            .min(Comparator.comparingInt(one -> Names.distance(one, start)))
+            .orElseThrow();
+    int distance = Names.distance(closest, start);
+    String remedy =
+        distance <= SUGGESTION_DISTANCE ? "did you mean " + closest + "?" : "correct or remove it";
+    String reason = whyUnread.orElse("is not a known property (" + remedy + ")");
+    boolean isTypo = distance <= 1 && !set.contains(closest);
+    boolean isOfTls = whyUnread.isEmpty() && distance > 0 && OF_TLS.matcher(name).lookingAt();
+    if (!isShared || (!text.isBlank() && (isTypo || isOfTls))) {
       throw new InvalidConfigException(name, HIDDEN, reason);
     }
     log.warn("ignoring {}, which {}", name, reason);
   }
 
-  /**
-   * Whether {@code name} is in a TLS section, where no unknown name may be ignored: a connection
-   * could trust the wrong CA, or be plaintext.
-   */
-  public static boolean isOfTls(String name) {
-    return OF_TLS.matcher(name).lookingAt();
-  }
-
-  public static String reason(String name, String closest) {
-    boolean isClose = Names.distance(closest, name) <= SUGGESTION_DISTANCE;
-    return "is not a known property (%s)"
-        .formatted(isClose ? "did you mean " + closest + "?" : "correct or remove it");
-  }
-
   /** {@code text} without the credentials of any URL in it. */
-  public static String withoutCredentials(String text) {
+  static String withoutCredentials(String text) {
     return text.replaceFirst("(?s)^(\\w+://)?.*@", "$1" + HIDDEN + "@");
   }
 }

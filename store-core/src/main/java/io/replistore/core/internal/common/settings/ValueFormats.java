@@ -3,6 +3,7 @@ package io.replistore.core.internal.common.settings;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.internal.Log;
 import io.replistore.api.internal.TypedText;
+import io.replistore.api.maintenance.AutoCompaction;
 import io.replistore.core.internal.common.log.Slf4jLog;
 import java.io.File;
 import java.math.BigDecimal;
@@ -11,7 +12,6 @@ import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.Locale;
-import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -22,22 +22,11 @@ import java.util.regex.Pattern;
 public final class ValueFormats {
   private static final Log log = Slf4jLog.of(ValueFormats.class);
 
-  private static final String BACKUP_EVERY = "replistore.backup.every";
-  private static final String CHECK_INTERVAL = "replistore.corruption-check-interval";
-  private static final Duration BACKUP_EVERY_MIN = Duration.ofMillis(100);
-
   /** The smallest plausible number of milliseconds for a timeout. */
   private static final long TIMEOUT_MILLIS_MIN = 50;
 
   /** The same for the durations that people think of in minutes or hours. */
-  private static final Map<String, Long> PERIOD_MILLIS_MIN =
-      Map.of(
-          BACKUP_EVERY,
-          10_000L,
-          "replistore.history",
-          10_000L,
-          "replistore.autopilot-grace-period",
-          10_000L);
+  private static final long PERIOD_MILLIS_MIN = 10_000;
 
   private static final long BYTES_MIN = 10_000;
   private static final Pattern NUMBER = Pattern.compile("[+-]?[0-9]+");
@@ -72,7 +61,7 @@ public final class ValueFormats {
   }
 
   /** Rejects what Spring, Kubernetes or a shell should have expanded. */
-  public static void requireExpanded(String name, String text) {
+  static void requireExpanded(String name, String text) {
     // The starter used to accept $(NAME), so a member may have its data under that name.
     if (text.contains("${") || (text.contains("$(") && !new File(text).exists())) {
       throw new InvalidConfigException(
@@ -84,24 +73,30 @@ public final class ValueFormats {
     }
   }
 
-  static Duration duration(String name, String text) {
-    Duration value;
-    try {
-      value = TypedText.duration(NUMBER.matcher(text).matches() ? text + "ms" : text);
-    } catch (IllegalArgumentException | ArithmeticException | DateTimeParseException e) {
-      throw new InvalidConfigException(name, text, "must be a duration such as 500ms, 30s or 1h");
+  static Duration timeout(String name, String text) {
+    return duration(name, text, TIMEOUT_MILLIS_MIN);
+  }
+
+  static Duration period(String name, String text) {
+    return warnWithoutUnit(name, text, duration(name, text, PERIOD_MILLIS_MIN));
+  }
+
+  static AutoCompaction history(String name, String text) {
+    Duration time = period(name, text);
+    return time.isZero() ? AutoCompaction.off() : AutoCompaction.keepFor(time);
+  }
+
+  static Duration checkInterval(String name, String text) {
+    Duration value = timeout(name, text);
+    // Whole hours in seconds, such as 3600. A rejection would stop the members that run with it.
+    if (NUMBER.matcher(text).matches()
+        && value.toMillis() % 3600 == 0
+        && value.toMillisPart() != 0
+        && value.toMillis() <= 86_400) {
+      log.warn("{}={} has no unit and is read as seconds; add a unit", name, text);
+      return Duration.ofSeconds(value.toMillis());
     }
-    if (value.isNegative()) {
-      throw new InvalidConfigException(name, text, "must not be negative");
-    }
-    if (NUMBER.matcher(text).matches() && !value.isZero()) {
-      value = withoutUnit(name, text, value);
-    }
-    if (name.equals(BACKUP_EVERY)
-        && (value.compareTo(BACKUP_EVERY_MIN) < 0 || value.compareTo(Duration.ofDays(365)) > 0)) {
-      throw new InvalidConfigException(name, text, "must be at least 100ms and at most 365d");
-    }
-    return value;
+    return warnWithoutUnit(name, text, value);
   }
 
   /** For the time until a step that cannot be undone, so the unit must be explicit. */
@@ -112,26 +107,32 @@ public final class ValueFormats {
     if (!text.matches("(?i)0|[0-9]+(ms|[smhd])|P[0-9T].*")) {
       throw new InvalidConfigException(name, text, "must be 0, never, or a duration such as 7d");
     }
-    return duration(name, text);
+    return timeout(name, text);
   }
 
-  private static Duration withoutUnit(String name, String text, Duration value) {
-    if (value.toMillis() < PERIOD_MILLIS_MIN.getOrDefault(name, TIMEOUT_MILLIS_MIN)) {
+  private static Duration duration(String name, String text, long bareMillisMin) {
+    boolean isBare = NUMBER.matcher(text).matches();
+    Duration value;
+    try {
+      value = TypedText.duration(isBare ? text + "ms" : text);
+    } catch (IllegalArgumentException | ArithmeticException | DateTimeParseException e) {
+      throw new InvalidConfigException(name, text, "must be a duration such as 500ms, 30s or 1h");
+    }
+    if (value.isNegative()) {
+      throw new InvalidConfigException(name, text, "must not be negative");
+    }
+    if (isBare && !value.isZero() && value.toMillis() < bareMillisMin) {
       throw new InvalidConfigException(
           name,
           text,
           "has no unit, so it would mean %1$s milliseconds; write %1$ss, %1$sm or %1$sh"
               .formatted(text));
     }
-    // Whole hours in seconds, such as 3600. A rejection would stop the members that run with it.
-    if (name.equals(CHECK_INTERVAL)
-        && value.toMillis() % 3600 == 0
-        && value.toMillisPart() != 0
-        && value.toMillis() <= 86_400) {
-      log.warn("{}={} has no unit and is read as seconds; add a unit", name, text);
-      return Duration.ofSeconds(value.toMillis());
-    }
-    if (PERIOD_MILLIS_MIN.containsKey(name) || name.equals(CHECK_INTERVAL)) {
+    return value;
+  }
+
+  private static Duration warnWithoutUnit(String name, String text, Duration value) {
+    if (NUMBER.matcher(text).matches() && !value.isZero()) {
       log.warn("{}={} has no unit and is read as milliseconds; add a unit", name, text);
     }
     return value;

@@ -11,11 +11,12 @@ import io.replistore.api.coordination.Coordination;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.internal.TextPrefix;
+import io.replistore.core.internal.common.settings.Options;
+import io.replistore.core.internal.common.settings.Settings;
+import io.replistore.core.internal.common.settings.StarterOptions;
+import io.replistore.core.internal.common.settings.StoreKind;
 import io.replistore.core.internal.recipes.config.RequiredConfigReader;
 import io.replistore.spring.internal.config.ConfigStartup.CorrectableException;
-import io.replistore.spring.internal.properties.ReplistoreProperties;
-import io.replistore.spring.internal.properties.WrittenProperties;
-import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -186,19 +187,18 @@ public final class LiveViews {
     if (known == null) {
       ConfigurableApplicationContext beans =
           Objects.requireNonNullElseGet(context, LiveViews::emptyContext);
-      ReplistoreProperties properties =
-          beans.getBeanProvider(WrittenProperties.class).stream()
-              .map(WrittenProperties::bound)
-              .findFirst()
-              .orElse(null);
+      Settings settings =
+          beans
+              .getBeanProvider(Settings.class)
+              .getIfAvailable(
+                  () -> Settings.none(StoreKind.RAFT).with(StarterOptions.CONFIG_FAIL_FAST, false));
       ConfigStartup startup =
-          properties == null
-              ? new ConfigStartup(Duration.ofSeconds(5), false, false, ConfigOptions.DEFAULT)
-              : new ConfigStartup(
-                  properties.requestTimeout(),
-                  properties.config().failFast(),
-                  properties.mode() == ReplistoreProperties.Mode.CLIENT,
-                  properties.config().options());
+          new ConfigStartup(
+              settings.get(Options.REQUEST_TIMEOUT),
+              settings.get(StarterOptions.CONFIG_FAIL_FAST),
+              settings.mode() == StoreKind.CLIENT,
+              ConfigOptions.DEFAULT.historyVersions(
+                  settings.get(StarterOptions.CONFIG_HISTORY_VERSIONS)));
       known = new Tools(beans, new PropertyBinding(beans), startup);
       tools = known;
     }

@@ -5,11 +5,12 @@ import io.replistore.api.config.ConfigValues;
 import io.replistore.api.config.ConfigVersion;
 import io.replistore.api.internal.Log;
 import io.replistore.core.internal.common.log.Slf4jLog;
+import io.replistore.core.internal.common.settings.ConnectionOptions;
+import io.replistore.core.internal.common.settings.Settings;
 import io.replistore.core.internal.recipes.config.RejectionText;
 import io.replistore.core.internal.recipes.config.StartedVersions;
 import io.replistore.core.internal.recipes.config.StoreConfig;
 import io.replistore.spring.internal.properties.PropertyReader;
-import io.replistore.spring.internal.properties.WrittenProperties;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -77,7 +78,7 @@ final class ObservedStart implements ApplicationListener<ApplicationEvent> {
     this.failed =
         new FailedStart(
             reader,
-            context.getBean(WrittenProperties.class).bound().dataDirectory(),
+            context.getBean(Settings.class).find(ConnectionOptions.DATA_DIRECTORY).orElse(null),
             application + view.prefix().utf8(),
             PropertyReader.text(environment, "spring.application.version").orElse(""));
     this.search = failed.read(starting);

@@ -7,9 +7,9 @@ import io.replistore.api.error.StoreException;
 import io.replistore.api.internal.Log;
 import io.replistore.api.internal.Utf8Text;
 import io.replistore.core.internal.common.log.Slf4jLog;
+import io.replistore.core.internal.common.settings.Format;
 import io.replistore.core.internal.recipes.config.RejectionText;
 import io.replistore.core.internal.recipes.config.TrackedValues;
-import io.replistore.spring.internal.properties.PropertyFormats;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -241,7 +241,7 @@ final class StoredProperties {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof ConversionFailedException conversion && isFromLibrary(root)) {
         Class<?> type = conversion.getTargetType().getType();
-        return type.isEnum() ? "must be " + PropertyFormats.expected(type) : cannotBind;
+        return type.isEnum() ? "must be " + Format.oneOf(type) : cannotBind;
       }
     }
     return cannotBind + ": " + values.mask(StoreException.describe(root));

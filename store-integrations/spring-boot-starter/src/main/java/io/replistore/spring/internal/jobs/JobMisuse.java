@@ -3,12 +3,14 @@ package io.replistore.spring.internal.jobs;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.internal.Log;
 import io.replistore.core.internal.common.log.Slf4jLog;
+import io.replistore.core.internal.common.settings.ConnectionOptions;
+import io.replistore.core.internal.common.settings.Options;
+import io.replistore.core.internal.common.settings.Settings;
+import io.replistore.core.internal.common.settings.StoreKind;
 import io.replistore.spring.OnLeader;
 import io.replistore.spring.OnPartitions;
-import io.replistore.spring.internal.properties.ReplistoreProperties;
-import io.replistore.spring.internal.properties.WrittenProperties;
 import java.lang.reflect.Method;
-import java.util.Objects;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.beans.BeansException;
@@ -62,21 +64,17 @@ final class JobMisuse {
   /** The properties count too: a new member does not know the others before it has joined. */
   private boolean isClustered() {
     ReplicatedStore store = beans.getBeanProvider(ReplicatedStore.class).getIfUnique();
-    ReplistoreProperties set =
-        beans.getBeanProvider(WrittenProperties.class).stream()
-            .map(WrittenProperties::bound)
-            .findFirst()
-            .orElse(null);
+    Settings set = beans.getBeanProvider(Settings.class).getIfUnique();
     if (store == null || set == null) {
       return false;
     }
-    int initialMembers =
-        set.initialMembers().isEmpty()
-            ? Objects.requireNonNullElse(set.voters(), 1)
-            : set.initialMembers().size();
-    boolean expectsOthers = !set.join().isEmpty() || (set.discover() != null && initialMembers > 1);
-    return set.mode() == ReplistoreProperties.Mode.CLIENT
+    List<String> named = set.get(ConnectionOptions.INITIAL_MEMBERS);
+    int initialMembers = named.isEmpty() ? set.find(Options.VOTERS).orElse(1) : named.size();
+    boolean expectsOthers =
+        !set.get(ConnectionOptions.JOIN).isEmpty()
+            || (set.hasAny(ConnectionOptions.DISCOVER) && initialMembers > 1);
+    return set.mode() == StoreKind.CLIENT
         || store.cluster().members().size() > 1
-        || (set.mode() == ReplistoreProperties.Mode.RAFT && expectsOthers);
+        || (set.mode() == StoreKind.RAFT && expectsOthers);
   }
 }

@@ -2,9 +2,9 @@ package io.replistore.spring.internal.jobs;
 
 import io.replistore.api.internal.Log;
 import io.replistore.core.internal.common.log.Slf4jLog;
+import io.replistore.core.internal.common.settings.StarterOptions.WorkerStart;
 import io.replistore.spring.OnLeader;
 import io.replistore.spring.OnPartitions;
-import io.replistore.spring.internal.properties.ReplistoreProperties.WorkerStart;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.util.Collections;

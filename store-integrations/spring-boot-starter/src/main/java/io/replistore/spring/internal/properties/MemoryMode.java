@@ -1,11 +1,12 @@
 package io.replistore.spring.internal.properties;
 
 import io.replistore.api.error.InvalidConfigException;
+import io.replistore.core.internal.common.settings.ConnectionOptions;
 import io.replistore.core.internal.common.settings.Option;
 import io.replistore.core.internal.common.settings.Options;
+import io.replistore.core.internal.common.settings.StarterOptions;
 import io.replistore.core.internal.common.settings.StoreKind;
 import java.util.List;
-import java.util.Locale;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.core.env.Environment;
@@ -13,16 +14,18 @@ import org.springframework.core.env.PropertySource;
 
 /** Keeps {@code replistore.mode=memory} in a base file from replacing a deployment's store. */
 public final class MemoryMode {
-  private static final String MODE = "replistore.mode";
+  private static final String MODE = StarterOptions.MODE.property();
 
   /** Each {@code @SpringBootTest} and slice test has this source. */
   private static final String TEST_SOURCE = "Inlined Test Properties";
 
   /** The properties that only a member has, or only a client. */
-  private static final List<Option> OF_DEPLOYMENTS =
-      Options.TABLE.stream()
-          .filter(row -> row.modes().size() == 1)
-          .filter(row -> !Options.applies(row.property(), StoreKind.MEMORY))
+  private static final List<Option<?>> OF_DEPLOYMENTS =
+      Options.all()
+          .filter(option -> !option.appliesTo(StoreKind.MEMORY))
+          .filter(option ->
+              option == ConnectionOptions.MEMBER
+                  || option.appliesTo(StoreKind.RAFT) != option.appliesTo(StoreKind.CLIENT))
           .toList();
 
   private MemoryMode() {}
@@ -41,7 +44,7 @@ public final class MemoryMode {
       if (isTest && UnknownProperties.isShared(source)) {
         continue;
       }
-      for (Option option : OF_DEPLOYMENTS) {
+      for (Option<?> option : OF_DEPLOYMENTS) {
         if (reader.isSetIn(source, option)) {
           throw overridden(option, source);
         }
@@ -50,8 +53,8 @@ public final class MemoryMode {
   }
 
   private static InvalidConfigException overridden(
-      Option option, ConfigurationPropertySource source) {
-    String mode = option.modes().iterator().next().name().toLowerCase(Locale.ROOT);
+      Option<?> option, ConfigurationPropertySource source) {
+    String mode = option.appliesTo(StoreKind.RAFT) ? "raft" : "client";
     return new InvalidConfigException(
         MODE,
         "memory",

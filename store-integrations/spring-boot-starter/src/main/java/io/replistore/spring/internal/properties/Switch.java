@@ -1,6 +1,9 @@
 package io.replistore.spring.internal.properties;
 
 import io.replistore.core.internal.common.settings.Format;
+import io.replistore.core.internal.common.settings.ServiceOptions;
+import io.replistore.core.internal.common.settings.StarterOptions;
+import io.replistore.core.internal.common.settings.StoreKind;
 import java.util.Optional;
 import org.springframework.core.env.Environment;
 
@@ -23,17 +26,17 @@ public enum Switch {
   /** The endpoint changes configurations. */
   CONFIG_CHANGES;
 
-  static final String ENABLED = "replistore.enabled";
-
   boolean isOn(Environment environment) {
     return switch (this) {
-      case STORE -> flag(environment, ENABLED).orElse(true);
-      case CLIENT -> ClientProperties.isClientMode(environment);
-      case GATEWAY -> gatewayEnabledBy(environment).isPresent();
+      case STORE -> PropertyReader.value(environment, StarterOptions.ENABLED);
+      case CLIENT -> PropertyReader.value(environment, StarterOptions.MODE) == StoreKind.CLIENT;
+      case GATEWAY ->
+          ServiceOptions.gatewayEnabledBy(option -> PropertyReader.find(environment, option))
+              .isPresent();
       case PROPERTY_SOURCE ->
-          PropertyReader.text(environment, "replistore.config.prefix").isPresent();
+          PropertyReader.find(environment, StarterOptions.CONFIG_PREFIX).isPresent();
       case REGISTRATION ->
-          PropertyReader.text(environment, "replistore.registration.service")
+          PropertyReader.find(environment, StarterOptions.REGISTRATION_SERVICE)
               .filter(service -> !service.equalsIgnoreCase("false"))
               .isPresent();
       case HEALTH ->
@@ -49,26 +52,7 @@ public enum Switch {
     };
   }
 
-  /** The property that enables the gateway; empty if it is disabled. */
-  public static Optional<String> gatewayEnabledBy(Environment environment) {
-    String enabled = "replistore.gateway.enabled";
-    String listen = "replistore.gateway.listen";
-    String console = "replistore.gateway.console";
-    String operations = "replistore.gateway.console-operations";
-    String changes = "replistore.gateway.console-config-changes";
-    Optional<Boolean> explicit = flag(environment, enabled);
-    if (explicit.isPresent()) {
-      return explicit.filter(isOn -> isOn).map(isOn -> enabled);
-    }
-    return PropertyReader.text(environment, listen)
-        .map(address -> listen)
-        .or(() -> flag(environment, console).filter(isOn -> isOn).map(isOn -> console))
-        .or(() -> flag(environment, operations).filter(isOn -> isOn).map(isOn -> operations))
-        .or(() -> flag(environment, changes).filter(isOn -> isOn).map(isOn -> changes));
-  }
-
   private static Optional<Boolean> flag(Environment environment, String name) {
-    return PropertyReader.text(environment, name)
-        .map(text -> (Boolean) Format.FLAG.parse(name, text));
+    return PropertyReader.text(environment, name).map(text -> Format.FLAG.parse(name, text));
   }
 }

@@ -1,6 +1,7 @@
 package io.replistore.spring.internal.properties;
 
 import io.replistore.api.error.InvalidConfigException;
+import io.replistore.core.internal.common.settings.StarterOptions;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Objects;
@@ -62,7 +63,7 @@ public final class SwitchedBeans implements BeanDefinitionRegistryPostProcessor 
     }
     if (!isBuiltWithStore && Switch.STORE.isOn(environment)) {
       throw new InvalidConfigException(
-          Switch.ENABLED,
+          StarterOptions.ENABLED.property(),
           "true",
           "was false when Spring AOT processed the application; build it with true, or start it"
               + " with false");

@@ -1,11 +1,18 @@
 package io.replistore.spring.internal.properties;
 
+import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.internal.Names;
-import io.replistore.core.internal.common.settings.Options;
+import io.replistore.core.internal.common.settings.Format;
+import io.replistore.core.internal.common.settings.Option;
+import io.replistore.core.internal.common.settings.Option.Trait;
+import io.replistore.core.internal.common.settings.Settings;
+import io.replistore.core.internal.common.settings.StoreKind;
 import io.replistore.core.internal.common.settings.Typos;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
@@ -19,12 +26,15 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
  * properties are shared with other tools: Kubernetes defines {@code REPLISTORE_PORT} for a service
  * of that name. They are only rejected if they look like a typo, and otherwise logged.
  *
- * @param known the type of each property
- * @param set the properties that are set
+ * @param known the options that the starter reads in this mode
  */
-record UnknownProperties(Map<String, Class<?>> known, Set<String> set) {
-  private static final ConfigurationPropertyName ROOT =
-      ConfigurationPropertyName.of(PropertyReader.PREFIX);
+record UnknownProperties(List<Option<?>> known, Settings settings) {
+  private static final ConfigurationPropertyName ROOT = ConfigurationPropertyName.of("replistore");
+  private static final String CLIENT = "replistore.client.";
+
+  /** The properties of a member that have a counterpart in {@link #CLIENT}. */
+  private static final Pattern CONNECTION =
+      Pattern.compile("replistore\\.(plaintext-allowed|tls\\..+)");
 
   void check(Iterable<ConfigurationPropertySource> sources) {
     for (ConfigurationPropertySource source : sources) {
@@ -34,56 +44,58 @@ record UnknownProperties(Map<String, Class<?>> known, Set<String> set) {
             .forEach(name -> onUnknown(source, name));
       }
     }
+    if (settings.mode() == StoreKind.CLIENT) {
+      known.stream()
+          .filter(option -> !option.appliesTo(StoreKind.CLIENT))
+          .forEach(option -> rejectOnAClient(option.property()));
+    }
   }
 
   private boolean isKnown(ConfigurationPropertyName name) {
-    return known.keySet().stream()
-        .anyMatch(property -> {
-          ConfigurationPropertyName other = ConfigurationPropertyName.of(property);
-          return other.equals(name)
-              || (known.get(property) == List.class && isItem(property, other, name));
+    return known.stream()
+        .anyMatch(option -> {
+          ConfigurationPropertyName own = ConfigurationPropertyName.of(option.property());
+          return own.equals(name)
+              || (option.format() == Format.LIST
+                  && own.isAncestorOf(name)
+                  && (option.has(Trait.MAP) || name.isNumericIndex(own.getNumberOfElements())));
         });
-  }
-
-  private static boolean isItem(
-      String property, ConfigurationPropertyName list, ConfigurationPropertyName name) {
-    return list.isAncestorOf(name)
-        && (Options.MEMBER_LISTS.contains(property)
-            || name.isNumericIndex(list.getNumberOfElements()));
   }
 
   private void onUnknown(ConfigurationPropertySource source, ConfigurationPropertyName name) {
     ConfigurationProperty property = source.getConfigurationProperty(name);
     String value = property == null ? "" : property.getValue().toString();
     String spelling = PropertyReader.spelling(name, 0);
-    if (value.isBlank() && known.keySet().stream().anyMatch(one -> one.startsWith(name + "."))) {
-      return; // A YAML section whose entries are commented out.
+    boolean isOfOtherMode = (name + ".").startsWith(CLIENT) && settings.mode() != StoreKind.CLIENT;
+    if (value.isBlank()
+        && (isOfOtherMode
+            || known.stream().anyMatch(one -> one.property().startsWith(name + ".")))) {
+      return; // Unset, or a YAML section whose entries are commented out.
     }
-    boolean isOfOtherMode =
-        (name + ".").startsWith(ClientProperties.SECTION)
-            && !known.containsKey(ClientProperties.PASSWORD);
-    if (isOfOtherMode && value.isBlank()) {
-      return;
-    }
-    String closest = Typos.closest(spelling, known.keySet());
-    Object underlying = source.getUnderlyingSource();
-    boolean isVariable = underlying instanceof SystemEnvironmentPropertySource;
-    if (isVariable && Names.distance(closest, spelling) == 0 && set.contains(closest)) {
+    Set<String> set = settings.texts().keySet();
+    if (source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource
+        && set.stream().anyMatch(one -> Names.distance(one, spelling) == 0)) {
       return; // REPLISTORE_DATA_DIRECTORY is listed as replistore.data.directory.
     }
-    boolean isOfTls =
-        !isOfOtherMode
-            && !value.isBlank()
-            && Names.distance(closest, spelling) > 0
-            && Typos.isOfTls(spelling);
-    Typos.judge(
-        spelling,
-        closest,
+    Optional<String> whyUnread =
         isOfOtherMode
-            ? "needs replistore.mode=client; set that, or remove the property"
-            : Typos.reason(spelling, closest),
-        isShared(source) && !isOfTls,
-        !value.isBlank() && !set.contains(closest));
+            ? Optional.of("needs replistore.mode=client; set that, or remove the property")
+            : Optional.empty();
+    Typos.judge(spelling, value, isShared(source), known, set, whyUnread);
+  }
+
+  private void rejectOnAClient(String property) {
+    String text = settings.texts().getOrDefault(property, "");
+    if (!text.isEmpty()) {
+      Matcher connection = CONNECTION.matcher(property);
+      throw new InvalidConfigException(
+          property,
+          text,
+          "is a property of a member, but replistore.mode is \"client\"; "
+              + (connection.matches()
+                  ? "use " + CLIENT + connection.group(1)
+                  : "remove it, or set it to an empty value"));
+    }
   }
 
   static boolean isShared(ConfigurationPropertySource source) {

@@ -9,8 +9,11 @@ import io.replistore.api.registry.Registration;
 import io.replistore.api.registry.ServiceInstance;
 import io.replistore.api.registry.ServiceRegistry;
 import io.replistore.core.internal.common.log.Slf4jLog;
-import io.replistore.spring.internal.properties.ReplistoreProperties;
+import io.replistore.core.internal.common.settings.Settings;
+import io.replistore.core.internal.common.settings.StarterOptions;
+import io.replistore.core.internal.common.settings.StoreKind;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.Lock;
@@ -40,7 +43,7 @@ public final class InstanceRegistration
 
   private final MemberId self;
   private final ServiceRegistry registry;
-  private final ReplistoreProperties properties;
+  private final Settings settings;
   private final Environment environment;
   private final StoreFactory stores;
 
@@ -54,12 +57,12 @@ public final class InstanceRegistration
   public InstanceRegistration(
       MemberId self,
       ServiceRegistry registry,
-      ReplistoreProperties properties,
+      Settings settings,
       ApplicationContext context,
       StoreFactory stores) {
     this.self = self;
     this.registry = registry;
-    this.properties = properties;
+    this.settings = settings;
     this.environment = context.getEnvironment();
     // Only a context that SpringApplication runs is ever reported as ready.
     this.isReady = !context.containsLocalBean("springApplicationArguments");
@@ -68,13 +71,14 @@ public final class InstanceRegistration
 
   @Override
   public void start() {
-    ReplistoreProperties.Registration registration = properties.registration();
-    boolean isTest = properties.mode() == ReplistoreProperties.Mode.MEMORY;
-    if (isTest && registration.address() == null && port() == null) {
-      log.info("not registering because there is no web server service={}", registration.service());
+    String service = settings.find(StarterOptions.REGISTRATION_SERVICE).orElse("");
+    Optional<String> address = settings.find(StarterOptions.REGISTRATION_ADDRESS);
+    if (settings.mode() == StoreKind.MEMORY && address.isEmpty() && port() == null) {
+      log.info("not registering because there is no web server service={}", service);
       return;
     }
-    ServiceInstance instance = instance(registration);
+    ServiceInstance instance =
+        ServiceInstance.of(service, address.orElseGet(this::webAddress)).id(self.name());
     log.info("registering while the application accepts traffic service={}", instance.service());
     update(() -> started = instance);
   }
@@ -99,14 +103,6 @@ public final class InstanceRegistration
     } finally {
       lock.unlock();
     }
-  }
-
-  private ServiceInstance instance(ReplistoreProperties.Registration registration) {
-    String service = registration.service();
-    String address = registration.address();
-    return ServiceInstance.of(
-            service == null ? "" : service, address == null ? webAddress() : address)
-        .id(self.name());
   }
 
   /** Set by the web server once it is listening. */

@@ -1,31 +1,28 @@
 package io.replistore.spring.internal.store;
 
 import io.replistore.api.ReplicatedStore;
-import io.replistore.api.StoreLimits;
 import io.replistore.api.error.InvalidConfigException;
+import io.replistore.core.internal.common.settings.ConnectionOptions;
 import io.replistore.core.internal.common.settings.Options;
+import io.replistore.core.internal.common.settings.ServiceOptions;
+import io.replistore.core.internal.common.settings.Settings;
+import io.replistore.core.internal.common.settings.StarterOptions;
 import io.replistore.core.internal.common.settings.StoreKind;
 import io.replistore.raft.RaftStore;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.TlsConfig;
-import io.replistore.raft.internal.MemberOptions;
 import io.replistore.raft.internal.control.bootstrap.OwnBackups;
 import io.replistore.spring.RaftStoreCustomizer;
-import io.replistore.spring.internal.properties.ReplistoreProperties;
-import io.replistore.spring.internal.properties.WrittenProperties;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Configures a member. Not a bean, because Spring would load the optional {@code store-raft}. */
 public final class MemberFactory {
-  private final WrittenProperties written;
-  private final ReplistoreProperties properties;
+  private final Settings settings;
   private final String applicationName;
   private final TlsBundles bundles;
 
-  public MemberFactory(WrittenProperties written, String applicationName, TlsBundles bundles) {
-    this.written = written;
-    this.properties = written.bound();
+  public MemberFactory(Settings settings, String applicationName, TlsBundles bundles) {
+    this.settings = settings;
     this.applicationName = applicationName;
     this.bundles = bundles;
   }
@@ -33,7 +30,7 @@ public final class MemberFactory {
   ReplicatedStore open(RaftStoreConfig config) {
     try {
       return OwnBackups.whileOpening(
-          Optional.ofNullable(properties.backup().directory()), () -> RaftStore.open(config));
+          settings.find(ServiceOptions.BACKUP_DIRECTORY), () -> RaftStore.open(config));
     } catch (InvalidConfigException e) {
       throw translate(e);
     }
@@ -41,14 +38,12 @@ public final class MemberFactory {
 
   /** The configuration of a replicated store. */
   public RaftStoreConfig configure(Stream<RaftStoreCustomizer> customizers) {
-    written.requireExpanded(Options.ofBuilder(StoreKind.RAFT));
-    written.requireExpanded("replistore.backup.");
+    settings.requireExpanded(Options.ofBuilder(StoreKind.RAFT));
+    settings.requireExpanded(Stream.of(ServiceOptions.BACKUP_DIRECTORY));
     try {
       RaftStoreConfig.Builder builder = newConfig();
       customizers.forEach(customizer -> customizer.customize(builder));
-      RaftStoreConfig config = written.settings().translating(builder::build);
-      written.settings().requireOthers(config.voters().orElse(1), config.peers().size());
-      return config;
+      return builder.build();
     } catch (InvalidConfigException e) {
       throw translate(e);
     }
@@ -56,14 +51,14 @@ public final class MemberFactory {
 
   private InvalidConfigException translate(InvalidConfigException failure) {
     if (failure.option().equals("clusterName")
-        && properties.cluster() == null
+        && !settings.hasAny(ConnectionOptions.CLUSTER)
         && failure.value().equals(applicationName)) {
       return new InvalidConfigException(
           "spring.application.name",
           applicationName,
           "is the cluster name unless replistore.cluster is set, and " + failure.reason());
     }
-    return written.translate(failure, "replistore.");
+    return settings.translate(failure, "replistore.");
   }
 
   private RaftStoreConfig.Builder newConfig() {
@@ -72,17 +67,15 @@ public final class MemberFactory {
             .clusterName(applicationName)
             .autoCompaction(StoreFactory.HISTORY_DEFAULT);
     // The builder would find the address too, unless a customizer replaces peers with join.
-    String own = properties.member() + "=";
-    properties.peers().stream()
+    String own = settings.find(ConnectionOptions.MEMBER).orElse("") + "=";
+    settings.get(ConnectionOptions.PEERS).stream()
         .filter(peer -> peer.startsWith(own))
         .findFirst()
         .ifPresent(peer -> config.selfAddress(peer.substring(own.length())));
     bundles
-        .forServer("replistore.", properties.tls())
+        .forServer(settings, StarterOptions.TLS_BUNDLE, ConnectionOptions.TLS)
         .map(TlsConfig::contexts)
         .ifPresent(config::tls);
-    new MemberOptions(config::discover, config::alsoBind, config::tls, config::restoreFrom)
-        .apply(written.settings());
-    return written.settings().applyTo(RaftStoreConfig.Builder.class, config, StoreLimits.DEFAULT);
+    return config.settings(settings.asSource());
   }
 }

@@ -6,13 +6,16 @@ import io.replistore.api.maintenance.AutoCompaction;
 import io.replistore.core.BackupFolder;
 import io.replistore.core.InMemoryOptions;
 import io.replistore.core.InMemoryStore;
+import io.replistore.core.internal.common.settings.ConnectionOptions;
+import io.replistore.core.internal.common.settings.Options;
+import io.replistore.core.internal.common.settings.ServiceOptions;
+import io.replistore.core.internal.common.settings.Settings;
+import io.replistore.core.internal.common.settings.StarterOptions;
+import io.replistore.core.internal.common.settings.StoreKind;
 import io.replistore.core.internal.common.util.HostPort;
 import io.replistore.core.internal.common.util.LocalAddresses;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.spring.RaftStoreCustomizer;
-import io.replistore.spring.internal.properties.ReplistoreProperties;
-import io.replistore.spring.internal.properties.ReplistoreProperties.Mode;
-import io.replistore.spring.internal.properties.WrittenProperties;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -31,8 +34,7 @@ public final class StoreFactory {
   private static final String RAFT_CLASS = "io.replistore.raft.RaftStore";
   private static final String CLIENT_CLASS = "io.replistore.client.RemoteStore";
 
-  private final WrittenProperties written;
-  private final ReplistoreProperties properties;
+  private final Settings settings;
   private final String applicationName;
   private final @Nullable ClassLoader loader;
   private final TlsBundles bundles;
@@ -40,14 +42,10 @@ public final class StoreFactory {
   private volatile boolean isTemporary;
 
   public StoreFactory(
-      WrittenProperties written,
-      String applicationName,
-      @Nullable ClassLoader loader,
-      TlsBundles bundles) {
-    this.written = written;
+      Settings settings, String applicationName, @Nullable ClassLoader loader, TlsBundles bundles) {
+    this.settings = settings;
     this.loader = loader;
     this.bundles = bundles;
-    this.properties = written.bound();
     this.applicationName = applicationName;
   }
 
@@ -56,7 +54,7 @@ public final class StoreFactory {
   }
 
   public String cluster() {
-    return properties.clusterOr(applicationName);
+    return settings.find(ConnectionOptions.CLUSTER).orElse(applicationName);
   }
 
   /** Whether the opened store is that of a {@link TrainingRun}. */
@@ -66,20 +64,21 @@ public final class StoreFactory {
 
   public ReplicatedStore open(Stream<RaftStoreCustomizer> customizers) {
     requireDependency();
-    if (TrainingRun.replacesStore(properties)) {
+    if (TrainingRun.replacesStore(settings)) {
       isTemporary = true;
-      return properties.mode() == Mode.CLIENT ? InMemoryStore.create() : TrainingRun.openStore();
+      return settings.mode() == StoreKind.CLIENT ? InMemoryStore.create() : TrainingRun.openStore();
     }
-    if (properties.mode() != Mode.MEMORY && properties.registration().service() != null) {
-      written.requireExpanded("replistore.registration.");
+    if (settings.mode() != StoreKind.MEMORY
+        && settings.hasAny(StarterOptions.REGISTRATION_SERVICE)) {
+      settings.requireExpanded(Options.all().filter(option -> option.isIn("registration")));
     }
     ReplicatedStore store = openWithoutBackups(customizers);
-    ReplistoreProperties.Backup backup = properties.backup();
-    if (backup.directory() != null) {
+    if (settings.hasAny(ServiceOptions.BACKUP_DIRECTORY)) {
       try {
+        BackupFolder folder = new BackupFolder(settings.get(ServiceOptions.BACKUP_DIRECTORY));
         store
             .maintenance()
-            .scheduleBackups(new BackupFolder(backup.directory()), o -> o.every(backup.every()));
+            .scheduleBackups(folder, o -> o.every(settings.get(ServiceOptions.BACKUP_EVERY)));
       } catch (RuntimeException e) {
         store.close(); // the caller never gets a reference
         throw e;
@@ -89,13 +88,13 @@ public final class StoreFactory {
   }
 
   private void requireDependency() {
-    if (properties.mode() == Mode.CLIENT && !ClassUtils.isPresent(CLIENT_CLASS, loader)) {
+    if (settings.mode() == StoreKind.CLIENT && !ClassUtils.isPresent(CLIENT_CLASS, loader)) {
       throw new InvalidConfigException(
           "replistore.mode",
           "client",
           "needs the dependency io.replistore:store-client, which is not on the class path");
     }
-    if (properties.mode() == Mode.RAFT && !ClassUtils.isPresent(RAFT_CLASS, loader)) {
+    if (settings.mode() == StoreKind.RAFT && !ClassUtils.isPresent(RAFT_CLASS, loader)) {
       throw new InvalidConfigException(
           "replistore.mode",
           "raft",
@@ -105,32 +104,33 @@ public final class StoreFactory {
   }
 
   private ReplicatedStore openWithoutBackups(Stream<RaftStoreCustomizer> customizers) {
-    return switch (properties.mode()) {
+    return switch (settings.mode()) {
       case RAFT -> openMember(customizers);
       case MEMORY -> openInMemory();
-      case CLIENT -> ClientFactory.open(written, bundles);
+      case CLIENT -> ClientFactory.open(settings, bundles);
     };
   }
 
   private ReplicatedStore openMember(Stream<RaftStoreCustomizer> customizers) {
-    MemberFactory members = new MemberFactory(written, applicationName, bundles);
+    MemberFactory members = new MemberFactory(settings, applicationName, bundles);
     RaftStoreConfig config = members.configure(customizers);
     memberAddress = config.selfAddress();
     return members.open(config);
   }
 
   private ReplicatedStore openInMemory() {
-    written.requireExpanded("replistore.backup.");
+    settings.requireExpanded(Stream.of(ServiceOptions.BACKUP_DIRECTORY));
     try {
       return InMemoryStore.create(defaults ->
-          written
-              .settings()
-              .applyTo(
-                  InMemoryOptions.class,
-                  defaults.autoCompaction(HISTORY_DEFAULT),
-                  defaults.limits()));
+          new InMemoryOptions(
+              defaults.ticker(),
+              settings.withQuota(defaults.limits()),
+              settings.find(Options.HISTORY).orElse(HISTORY_DEFAULT),
+              settings.memoryBytes(),
+              settings.get(Options.SESSION_TTL),
+              settings.find(Options.SESSION_SAFETY_MARGIN)));
     } catch (InvalidConfigException e) {
-      throw written.translate(e, "replistore.");
+      throw settings.translate(e, "replistore.");
     }
   }
 

@@ -4,8 +4,12 @@ import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.internal.Log;
 import io.replistore.core.internal.common.log.Slf4jLog;
+import io.replistore.core.internal.common.settings.ConnectionOptions;
+import io.replistore.core.internal.common.settings.Option;
+import io.replistore.core.internal.common.settings.PemOptions;
+import io.replistore.core.internal.common.settings.Settings;
+import io.replistore.core.internal.common.settings.StarterOptions;
 import io.replistore.core.internal.common.tls.Contexts;
-import io.replistore.spring.internal.properties.ReplistoreProperties.Tls;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -33,22 +37,28 @@ public final class TlsBundles {
     this.registry = registry;
   }
 
-  /** For a port with mutual TLS; empty if {@code tls} names no bundle. */
-  public Optional<Supplier<SSLContext>> forServer(String section, Tls tls) {
-    return Optional.ofNullable(tls.bundle()).map(name -> follow(new Use(section, name, true), tls));
+  /** For a port with mutual TLS; empty if {@code bundle} is not set. */
+  public Optional<Supplier<SSLContext>> forServer(
+      Settings settings, Option<String> bundle, PemOptions files) {
+    return settings
+        .find(bundle)
+        .map(name -> follow(new Use(bundle.property(), name, true), files.isAnySet(settings)));
   }
 
   /** For a client, which needs no key and may trust the JVM's CAs. */
-  Optional<Supplier<SSLContext>> forClient(String section, Tls tls) {
-    return Optional.ofNullable(tls.bundle())
-        .map(name -> follow(new Use(section, name, false), tls));
+  Optional<Supplier<SSLContext>> forClient(Settings settings) {
+    Option<String> bundle = StarterOptions.CLIENT_TLS_BUNDLE;
+    boolean hasFiles = ConnectionOptions.CLIENT_TLS.isAnySet(settings);
+    return settings
+        .find(bundle)
+        .map(name -> follow(new Use(bundle.property(), name, false), hasFiles));
   }
 
-  private Supplier<SSLContext> follow(Use use, Tls tls) {
-    if (tls.hasFiles()) {
+  private Supplier<SSLContext> follow(Use use, boolean hasFiles) {
+    if (hasFiles) {
       throw use.invalid(
-          "cannot be combined with %stls.certificate, private-key or trusted-ca; set either the bundle or the files"
-              .formatted(use.section()));
+          "cannot be combined with %s, private-key or trusted-ca; set either the bundle or the files"
+              .formatted(use.property().replace("bundle", "certificate")));
     }
     SslBundles bundles = registry.get();
     List<String> names = bundles == null ? List.of() : bundles.getBundleNames();
@@ -93,8 +103,8 @@ public final class TlsBundles {
     return own;
   }
 
-  /** The bundle that the properties under {@code section} name. */
-  private record Use(String section, String name, boolean isServer) {
+  /** The bundle that {@code property} names. */
+  private record Use(String property, String name, boolean isServer) {
     SSLContext load(SslBundle bundle) {
       if (bundle.getOptions().isSpecified()) {
         log.warn("the store ignores the ciphers and protocols of an SSL bundle bundle={}", name);
@@ -126,7 +136,7 @@ public final class TlsBundles {
     }
 
     InvalidConfigException invalid(String reason) {
-      return new InvalidConfigException(section + "tls.bundle", name, reason);
+      return new InvalidConfigException(property, name, reason);
     }
 
     private static void requireEntries(String kind, @Nullable KeyStore store)

@@ -4,9 +4,11 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.error.AddressInUseException;
 import io.replistore.api.internal.Log;
 import io.replistore.core.internal.common.log.Slf4jLog;
+import io.replistore.core.internal.common.settings.ConnectionOptions;
+import io.replistore.core.internal.common.settings.Settings;
+import io.replistore.core.internal.common.settings.StoreKind;
 import io.replistore.raft.RaftStore;
 import io.replistore.raft.RaftStoreConfig;
-import io.replistore.spring.internal.properties.ReplistoreProperties;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
@@ -40,12 +42,12 @@ public final class TrainingRun {
    * because migration jobs use it too, and their writes must last. An existing member is kept,
    * because beans may need its data.
    */
-  static boolean replacesStore(ReplistoreProperties properties) {
-    return properties.mode() != ReplistoreProperties.Mode.MEMORY
+  static boolean replacesStore(Settings settings) {
+    return settings.mode() != StoreKind.MEMORY
         && "onRefresh".equalsIgnoreCase(SpringProperties.getProperty("spring.context.exit"))
         && ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
             .anyMatch(RECORDING.asMatchPredicate())
-        && isUnused(properties.dataDirectory());
+        && isUnused(settings.find(ConnectionOptions.DATA_DIRECTORY).orElse(null));
   }
 
   public static boolean isUnused(@Nullable Path directory) {

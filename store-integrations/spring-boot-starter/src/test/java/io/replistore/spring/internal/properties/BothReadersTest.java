@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.internal.KeyText;
+import io.replistore.api.maintenance.AutoCompaction;
+import io.replistore.core.internal.common.settings.ConnectionOptions;
 import io.replistore.core.internal.common.settings.Format;
 import io.replistore.core.internal.common.settings.Option;
 import io.replistore.core.internal.common.settings.Options;
@@ -47,24 +49,31 @@ class BothReadersTest {
     }
   }
 
-  private static Forms formsOf(Format format) {
-    return switch (format) {
-      case TEXT, SPRING -> new Forms("x", List.of("x", " x\u00A0", "\"x\"", "'x'"));
-      case LIST -> new Forms(List.of("x", "y"), List.of("x,y", " x , y,", "\"x,y\"", "'x', \"y\""));
-      case FLAG -> new Forms(true, List.of("true", "ON", "Yes", "1", "\"true\""), "maybe");
-      case INT ->
+  private static Forms formsOf(Option<?> option) {
+    List<String> times = List.of("20s", "20S", "20000", "PT20S", "\"20s\"");
+    Duration time = Duration.ofSeconds(20);
+    if (option == Options.HISTORY) {
+      return new Forms(AutoCompaction.keepFor(time), times, "2", "-1s");
+    }
+    if (option == Options.FINALIZE_UPGRADE_AFTER) {
+      return new Forms(time, List.of("20s", "PT20S", "'20s'"), "20000", "-1s");
+    }
+    if (option.format() == Format.SIZE) {
+      return new Forms(1L << 30, List.of("1GB", "1 Gi", "1073741824", "\"1g\""), "2");
+    }
+    return switch (option.format().type().getSimpleName()) {
+      case "String" -> new Forms("x", List.of("x", " x\u00A0", "\"x\"", "'x'"));
+      case "List" ->
+          new Forms(List.of("x", "y"), List.of("x,y", " x , y,", "\"x,y\"", "'x', \"y\""));
+      case "Boolean" -> new Forms(true, List.of("true", "ON", "Yes", "1", "\"true\""), "maybe");
+      case "Integer" ->
           new Forms(
               1000, List.of("1000", "+01000", "1 000", "0x3E8", "'1000'"), "1.5", "4294967296");
-      case LONG -> new Forms(1000L, List.of("1000", "0x3e8", "\"1000\""), "many");
-      case SIZE -> new Forms(1L << 30, List.of("1GB", "1 Gi", "1073741824", "\"1g\""), "2");
-      case DURATION ->
-          new Forms(
-              Duration.ofSeconds(20),
-              List.of("20s", "20S", "20000", "PT20S", "\"20s\""),
-              "2",
-              "-1s");
-      case PATH ->
+      case "Long" -> new Forms(1000L, List.of("1000", "0x3e8", "\"1000\""), "many");
+      case "Duration" -> new Forms(time, times, "2", "-1s", "${TIME}");
+      case "Path" ->
           new Forms(DATA, List.of(DATA.toString(), "\"" + DATA + "\"", DATA.toUri().toString()));
+      default -> throw new AssertionError("no forms for " + option);
     };
   }
 
@@ -80,9 +89,9 @@ class BothReadersTest {
             isVariable
                 ? new SystemEnvironmentPropertySource("systemEnvironment", source)
                 : new MapPropertySource("file", source));
-    WrittenProperties written = PropertyReader.read(environment);
-    written.requireExpanded("replistore.");
-    return written.settings();
+    Settings settings = PropertyReader.read(environment);
+    settings.requireExpanded(Options.all());
+    return settings;
   }
 
   private static List<String> spellings(String name) {
@@ -96,9 +105,8 @@ class BothReadersTest {
   }
 
   /** The password is taken as it is. */
-  private static Stream<Option> options(StoreKind mode) {
-    return Options.of(mode)
-        .filter(row -> row.format() != Format.SPRING && !row.property().equals(Options.PASSWORD));
+  private static Stream<Option<?>> options(StoreKind mode) {
+    return Options.ofBuilder(mode).filter(option -> !option.has(Option.Trait.SECRET));
   }
 
   @ParameterizedTest
@@ -108,8 +116,8 @@ class BothReadersTest {
       for (int text = 0; text < 5; text++) {
         Map<String, Object> source = new HashMap<>();
         Map<String, Object> expected = new HashMap<>();
-        for (Option option : options(mode).toList()) {
-          Forms forms = formsOf(option.format());
+        for (Option<?> option : options(mode).toList()) {
+          Forms forms = formsOf(option);
           source.put(
               spellings(option.property()).get(name),
               forms.valid().get(text % forms.valid().size()));
@@ -126,8 +134,8 @@ class BothReadersTest {
   @ParameterizedTest
   @EnumSource(names = {"RAFT", "CLIENT"})
   void everyOption_invalid_hasTheSameError(StoreKind mode) {
-    for (Option option : options(mode).toList()) {
-      for (String text : formsOf(option.format()).invalid()) {
+    for (Option<?> option : options(mode).toList()) {
+      for (String text : formsOf(option).invalid()) {
         assertThat(error(mode, Map.of(option.property(), text))).startsWith(option.property());
       }
     }
@@ -243,7 +251,7 @@ class BothReadersTest {
         Map.of("replistore.tls.private-key", "-----BEGIN PRIVATE KEY-----\nsesame\n");
 
     READERS.forEach(reader ->
-        assertThat(reader.apply(StoreKind.RAFT, source).get("tls.private-key", Path.class))
+        assertThat(reader.apply(StoreKind.RAFT, source).find(ConnectionOptions.TLS.privateKey()))
             .contains(Path.of(KeyText.HIDDEN)));
   }
 }
