@@ -134,9 +134,9 @@ class BuilderSettingsTest {
       value = {
         "qouta=1GB | did you mean replistore.quota?",
         "session-ttl=15 | has no unit",
-        "voters=2 | replistore.voters must be 1, 3, 5 or 7",
+        "voters=2 | must be 1, 3, 5 or 7",
         "member= | replistore.member must be given",
-        "member=c | replistore.peers must contain this member as c=",
+        "member=c | must contain this member as c=",
         "peers[0]=a=127.0.0.1:1 | separated by commas",
         "tls.private-key=key.pem | replistore.tls.certificate must be set",
         "backup.directory=backups | only read by the Spring Boot starter",
@@ -149,6 +149,20 @@ class BuilderSettingsTest {
     assertThatThrownBy(() -> read("replistore." + line))
         .isInstanceOf(InvalidConfigException.class)
         .hasMessageContaining(message);
+  }
+
+  @Test
+  void valueOutOfRange_isReportedWhereItWasSet() throws IOException {
+    assertThatThrownBy(() -> read("replistore.voters=2"))
+        .hasMessageStartingWith("replistore.voters in line 6 of");
+    assertThatThrownBy(() -> read("replistore.member=c"))
+        .hasMessageStartingWith("replistore.peers in line 3 of");
+    assertThatThrownBy(() -> read("replistore.voters=3", Map.of("REPLISTORE_VOTERS", "2")))
+        .hasMessageStartingWith("replistore.voters must be");
+
+    Path file = Files.writeString(folder.resolve("valid"), FILE + "replistore.voters=3");
+    assertThatThrownBy(() -> RaftStoreConfig.builder().settings(file).voters(2).build())
+        .hasMessageStartingWith("voters must be");
   }
 
   @Test

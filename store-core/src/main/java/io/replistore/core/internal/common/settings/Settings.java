@@ -22,10 +22,15 @@ import java.util.stream.Stream;
  * @param values by the full names of the properties
  * @param texts for the values from properties, what the user wrote, even if it is empty, without
  *     secrets
+ * @param places for the same values, the words that follow the name in a message
  * @param isRead whether properties were read, so that an error names a missing one
  */
 public record Settings(
-    StoreKind mode, Map<String, Object> values, Map<String, String> texts, boolean isRead) {
+    StoreKind mode,
+    Map<String, Object> values,
+    Map<String, String> texts,
+    Map<String, String> places,
+    boolean isRead) {
   /** Carries parsed properties through a builder's {@code settings(Map...)}. */
   static final class Source extends AbstractMap<String, String> {
     final Settings settings;
@@ -41,7 +46,7 @@ public record Settings(
   }
 
   public static Settings none(StoreKind mode) {
-    return new Settings(mode, Map.of(), Map.of(), false);
+    return new Settings(mode, Map.of(), Map.of(), Map.of(), false);
   }
 
   /** The value, if the option is set. */
@@ -83,7 +88,7 @@ public record Settings(
 
   /** With a value from code. */
   public <T> Settings with(Option<T> option, T value) {
-    Settings next = new Settings(mode, new HashMap<>(values), new HashMap<>(texts), isRead);
+    Settings next = new Settings(mode, new HashMap<>(values), new HashMap<>(texts), places, isRead);
     next.values.put(option.property(), Objects.requireNonNull(value, option.method()));
     next.texts.remove(option.property());
     return next;
@@ -96,7 +101,9 @@ public record Settings(
 
   /** With the properties of {@code read}. False does not undo a call such as neverVotes(). */
   public Settings with(Settings read) {
-    Settings next = new Settings(mode, new HashMap<>(values), new HashMap<>(texts), true);
+    Settings next =
+        new Settings(
+            mode, new HashMap<>(values), new HashMap<>(texts), new HashMap<>(places), true);
     for (Option<?> option : Options.ofBuilder(mode).toList()) {
       String name = option.property();
       Object value = read.values.get(name);
@@ -104,6 +111,7 @@ public record Settings(
           && !(value.equals(false) && option.byDefault().equals(Optional.of(false)))) {
         next.values.put(name, value);
         next.texts.remove(name);
+        next.places.put(name, read.places.getOrDefault(name, ""));
       }
       if (read.texts.containsKey(name)) {
         next.texts.putIfAbsent(name, read.texts.get(name));
@@ -203,12 +211,13 @@ public record Settings(
   }
 
   /** Has no cause: Spring reports the root cause, which would name the option again. */
-  private static InvalidConfigException restated(
+  private InvalidConfigException restated(
       InvalidConfigException failure, String property, String text, String reason) {
     boolean isPart = !text.equals(failure.value()) && text.contains(failure.value());
+    String problem = isPart ? "has \"" + failure.value() + "\", which " + reason : reason;
     InvalidConfigException restated =
         new InvalidConfigException(
-            property, text, isPart ? "has \"" + failure.value() + "\", which " + reason : reason);
+            property, text, (places.getOrDefault(property, "") + " " + problem).strip());
     restated.setStackTrace(failure.getStackTrace());
     return restated;
   }

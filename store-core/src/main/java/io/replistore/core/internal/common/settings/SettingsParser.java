@@ -19,6 +19,7 @@ public final class SettingsParser {
   private final boolean defersPlaceholders;
   private final Map<String, Object> values = new TreeMap<>();
   private final Map<String, String> texts = new TreeMap<>();
+  private final Map<String, String> places = new TreeMap<>();
 
   /**
    * Starts without values.
@@ -59,6 +60,7 @@ public final class SettingsParser {
           option.check(value);
         }
         values.put(option.property(), value);
+        places.put(option.property(), place);
       }
     } catch (InvalidConfigException e) {
       throw new InvalidConfigException(
@@ -69,7 +71,8 @@ public final class SettingsParser {
   }
 
   public Settings settings() {
-    return new Settings(mode, new TreeMap<>(values), new TreeMap<>(texts), true);
+    return new Settings(
+        mode, new TreeMap<>(values), new TreeMap<>(texts), new TreeMap<>(places), true);
   }
 
   /** The text that the user meant. */
