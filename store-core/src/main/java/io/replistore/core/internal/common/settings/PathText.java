@@ -25,6 +25,9 @@ final class PathText {
   private static final Pattern HOME = Pattern.compile("\\$HOME(?=[/\\\\]|$)");
   private static final Pattern VARIABLE = Pattern.compile("\\$[A-Z_]");
 
+  /** What is left of {@code A="/data";} or of {@code export A=/data B=1}. */
+  private static final Pattern STATEMENT = Pattern.compile("\"|;$|\\h[\\w.]+=");
+
   private PathText() {}
 
   static String normalize(String name, String written, String place) {
@@ -41,6 +44,14 @@ final class PathText {
     }
     // Quotes are regular syntax, which only early releases of the starter kept in the name.
     String literal = new File(written).exists() ? written : ValueFormats.unquote(written);
+    if (STATEMENT.matcher(meant).find()
+        && !new File(meant).exists()
+        && !new File(literal).exists()) {
+      throw new InvalidConfigException(
+          name,
+          literal,
+          "has a stray quote, a final semicolon or a second assignment; write only the path");
+    }
     return choose(name, literal, meant, place);
   }
 

@@ -23,7 +23,7 @@ final class SettingsLines {
   /** A section of YAML, JSON or INI, a quoted name, or a statement of a script. */
   private static final Pattern FOREIGN =
       Pattern.compile(
-          "(?i)(?:(?:export|set|env)\\h|\\$env:)?[-\\[{\"'\\h]*+replistore(?![a-z0-9-])");
+          "(?i)(?:(?:export|set|env|readonly|declare -\\w+)\\h|\\$env:)?[-\\[{\"'\\h]*+replistore(?![a-z0-9-])");
 
   /** Starts with {@code name=host:port}, {@code host:port} or a URL. */
   private static final Pattern ITEM =

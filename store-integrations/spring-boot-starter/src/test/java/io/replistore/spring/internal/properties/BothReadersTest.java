@@ -214,10 +214,11 @@ class BothReadersTest {
     assertThat(directory(literal.toString())).isEqualTo(meant);
   }
 
-  @Test
-  void directory_thatExistsWithAPlaceholderOfKubernetes_isKept(@TempDir Path folder)
+  @ParameterizedTest
+  @ValueSource(strings = {"$(POD_NAME)", "data;", "data ZONE=eu"})
+  void directory_thatExistsUnderAnUnintendedName_isKept(String name, @TempDir Path folder)
       throws IOException {
-    Path literal = Files.createDirectory(folder.resolve("$(POD_NAME)"));
+    Path literal = Files.createDirectory(folder.resolve(name));
 
     assertThat(directory(literal.toString())).isEqualTo(literal);
   }
