@@ -5,6 +5,7 @@ import io.replistore.api.cluster.Role;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.core.internal.common.memory.MemoryBudget;
+import io.replistore.core.internal.common.settings.Options;
 import io.replistore.core.internal.common.util.FailedAssertions;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.io.memory.MemoryDisk;
@@ -87,7 +88,10 @@ public final class TestCluster implements AutoCloseable {
     if (options.directory().isEmpty()) {
       defaults
           .snapshotLogBytes(Math.min(share / 16, 256L << 20))
-          .snapshotEntries(Math.min(share / 16 / MemoryBudget.ENTRY_OVERHEAD_BYTES, 100_000));
+          .snapshotEntries(
+              Math.min(
+                  share / 16 / MemoryBudget.ENTRY_OVERHEAD_BYTES,
+                  Options.SNAPSHOT_ENTRIES.byDefault().orElseThrow()));
     }
     RaftStoreConfig.Builder builder = options.config().apply(defaults);
     return others
