@@ -208,6 +208,7 @@
               <goal>java</goal>
             </goals>
             <configuration>
+              <skip>false</skip>
               <mainClass>io.replistore.spring.internal.properties.IdeMetadata</mainClass>
               <classpathScope>compile</classpathScope>
               <arguments>
