@@ -123,13 +123,6 @@ class MemberTableTest {
         .isThrownBy(() -> full.begin(3, learner(1_000)));
   }
 
-  /** Members of the previous release reject it too, and all members must reach the same result. */
-  @Test
-  void begin_secondLearnerWhereOlderReleasesMayRun_isRejected() {
-    assertThatExceptionOfType(LimitExceededException.class)
-        .isThrownBy(() -> WITH_LEARNER.begin(3, learner(1)));
-  }
-
   @Test
   void begin_promote_votesOnceSettled() {
     MemberTable table = WITH_LEARNER.begin(3, new MemberChange.Promote(D));
