@@ -18,7 +18,6 @@ import io.replistore.api.lease.Lease;
 import io.replistore.api.lease.LeaseRevoked;
 import io.replistore.core.internal.common.value.Outcome;
 import io.replistore.core.internal.store.command.Command;
-import io.replistore.core.internal.store.members.ClusterVersion;
 import io.replistore.core.internal.store.mvcc.LeaseTable;
 import io.replistore.core.internal.store.mvcc.MvccWriter;
 import io.replistore.core.internal.store.mvcc.read.CompareEvaluator;
@@ -32,6 +31,7 @@ final class CommandApplier {
   private final KeyLeases keyLeases;
   private final MemberApplier members;
   private final LogEntry entry;
+  private final FormerRules former;
   private final RequestApplier requests;
   private final QuotaGuard space;
 
@@ -44,8 +44,10 @@ final class CommandApplier {
       LogEntry entry) {
     this.responder = entry.responderOr(self);
     this.writer = writer;
-    this.leases = new LeaseApplier(writer, table, reports, entry);
-    this.keyLeases = new KeyLeases(writer, table, leases);
+    this.former =
+        new FormerRules(members.version(), entry.timeNanos().isPresent(), table.hasClock());
+    this.leases = new LeaseApplier(writer, table, reports, entry, former);
+    this.keyLeases = new KeyLeases(writer, table, leases, former);
     this.members = members;
     this.entry = entry;
     this.requests = new RequestApplier(writer, keyLeases, this::header, entry.awaited());
@@ -105,7 +107,8 @@ final class CommandApplier {
       case Command.LeaseCheckpoint checkpoint -> leases.checkpoint(checkpoint.entries());
       case Command.LeaseRenew renew -> leases.renew(renew);
       case Command.LeaseTick tick -> leases.tick(tick);
-      case Command.BeginMemberChange(long number, var change) -> members.begin(number, change);
+      case Command.BeginMemberChange(long number, var change) ->
+          members.begin(number, change, former);
       case Command.SettleMemberChange(long number, boolean done) -> members.settle(number, done);
     }
   }
@@ -128,11 +131,7 @@ final class CommandApplier {
 
   private Result txn(Command.Txn txn) {
     space.admit(txn, txn.quotaBytes());
-    // A standalone store has no cluster version, but older releases cannot read a time either.
-    boolean limitsSorts =
-        members.version().supports(ClusterVersion.Feature.LIMITED_SORTS)
-            || entry.timeNanos().isPresent();
-    return requests.txn(txn.request(), txn.responseBytesMax(), limitsSorts);
+    return requests.txn(txn.request(), txn.responseBytesMax(), former);
   }
 
   private Result grant(Command.LeaseGrant grant) {

@@ -15,6 +15,7 @@ final class KeyLeases implements RequestApplier.Leases {
   private final MvccWriter writer;
   private final LeaseTable table;
   private final LeaseApplier leases;
+  private final FormerRules former;
 
   /** The leases of single keys that have lost their key. */
   private final List<LeaseId> orphans = new ArrayList<>();
@@ -25,10 +26,11 @@ final class KeyLeases implements RequestApplier.Leases {
    */
   private final List<LeaseId> named = new ArrayList<>();
 
-  KeyLeases(MvccWriter writer, LeaseTable table, LeaseApplier leases) {
+  KeyLeases(MvccWriter writer, LeaseTable table, LeaseApplier leases, FormerRules former) {
     this.writer = writer;
     this.table = table;
     this.leases = leases;
+    this.former = former;
   }
 
   @Override
@@ -39,10 +41,12 @@ final class KeyLeases implements RequestApplier.Leases {
 
   @Override
   public LeaseId grantForKey(long ttlMillis) {
-    // Ascending IDs keep the rows together that are written, and later expire, together.
-    LeaseId id =
-        LeaseId.of(leases.hasClock() ? writer.numberOfNextChange() : writer.hashOfNextChange());
-    if (leases.hasClock()) {
+    LeaseId id;
+    if (former.hashesLeaseIds()) {
+      id = LeaseId.of(writer.hashOfNextChange());
+    } else {
+      // Ascending IDs keep the rows together that are written, and later expire, together.
+      id = LeaseId.of(writer.numberOfNextChange());
       table.expectGrantsFrom(writer, id);
     }
     while (leases.get(id) != null) {
@@ -62,7 +66,7 @@ final class KeyLeases implements RequestApplier.Leases {
 
   @Override
   public long ttlToRecord(LeaseId id) {
-    LeaseCodec.Entry lease = id.isNone() || !leases.hasClock() ? null : leases.get(id);
+    LeaseCodec.Entry lease = id.isNone() || former.omitsTtls() ? null : leases.get(id);
     return lease == null ? 0 : lease.ttlMillis();
   }
 

@@ -23,17 +23,19 @@ final class LeaseApplier {
   private final LeaseTable leases;
   private final LeaseReports reports;
   private final LogEntry entry;
+  private final FormerRules former;
 
-  LeaseApplier(MvccWriter writer, LeaseTable leases, LeaseReports reports, LogEntry entry) {
+  LeaseApplier(
+      MvccWriter writer,
+      LeaseTable leases,
+      LeaseReports reports,
+      LogEntry entry,
+      FormerRules former) {
     this.writer = writer;
     this.leases = leases;
     this.reports = reports;
     this.entry = entry;
-  }
-
-  /** Whether deadlines are on the replicated clock. */
-  boolean hasClock() {
-    return entry.timeNanos().isPresent() || leases.hasClock();
+    this.former = former;
   }
 
   /**
@@ -61,7 +63,7 @@ final class LeaseApplier {
   }
 
   private void add(LeaseId id, LeaseCodec.Entry lease, boolean isOfSession) {
-    if (hasClock() && !isOfSession) {
+    if (!former.tracksAllLeases() && !isOfSession) {
       schedule(id, lease);
     } else {
       leases.put(writer, id, lease);
@@ -107,7 +109,7 @@ final class LeaseApplier {
       }
       LeaseId id = remaining.lease().id();
       long millis = remaining.remainingMillis();
-      if (millis > 0 && hasClock()) {
+      if (millis > 0 && !former.tracksAllLeases()) {
         leases.put(writer, id, lease.scheduled(now(), millis));
         reports.deadline(id, lease, millis, entry.timeNanos());
       } else {
@@ -134,7 +136,7 @@ final class LeaseApplier {
   }
 
   void tick(Command.LeaseTick tick) {
-    if (hasClock()) {
+    if (!former.tracksAllLeases()) {
       long dueNanos = Math.min(now(), tick.dueNanos());
       leases
           .takeDue(writer, dueNanos, tick.leasesMax(), tick.lookaheadMillis())
@@ -196,7 +198,7 @@ final class LeaseApplier {
     if (found != null && found.grantedIndex() == lease.grantedIndex()) {
       return found;
     }
-    if (hasClock() && (found == null || found.isScheduled())) {
+    if (!former.tracksAllLeases() && (found == null || found.isScheduled())) {
       // The leader may not know that the lease has ended, because a large delete does not report
       // its scheduled leases.
       reports.ended(lease.id());

@@ -39,8 +39,8 @@ final class MemberApplier {
     holder.publish(table);
   }
 
-  void begin(long number, MemberChange change) {
-    set(table.begin(number, change));
+  void begin(long number, MemberChange change, FormerRules former) {
+    set(former.begin(table, number, change));
   }
 
   void settle(long number, boolean done) {

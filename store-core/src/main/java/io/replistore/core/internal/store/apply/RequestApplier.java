@@ -60,11 +60,11 @@ final class RequestApplier extends TxnRunner {
   }
 
   /** Executes a transaction. A rejection comes before the first change. */
-  Result txn(TxnRequest request, long responseBytesMax, boolean limitsSorts) {
+  Result txn(TxnRequest request, long responseBytesMax, FormerRules former) {
     Path path = decide(request);
     List<Op> ops = path.ops();
     ops.forEach(this::check);
-    ResponseSizer.check(writer, ops, responseBytesMax, limitsSorts);
+    ResponseSizer.check(writer, ops, responseBytesMax, former);
     if (awaited) {
       return execute(path);
     }

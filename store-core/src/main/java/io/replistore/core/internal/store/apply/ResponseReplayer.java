@@ -52,7 +52,7 @@ record ResponseReplayer(MemberId self, MvccStore store) {
       case Command.Delete(var delete, long bytesMax) ->
           dryRun(requests -> requests.delete(delete, bytesMax), then);
       case Command.Txn(var txn, long bytesMax, _) ->
-          dryRun(requests -> requests.txn(txn, bytesMax, true), then);
+          dryRun(requests -> requests.txn(txn, bytesMax, FormerRules.NONE), then);
       case Command.Compact _ -> done(new CompactResult(header), then);
       case Command.LeaseGrant grant ->
           done(new Lease(header, grant.id(), Duration.ofMillis(grant.ttlMillis())), then);

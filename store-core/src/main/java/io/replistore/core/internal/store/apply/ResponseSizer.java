@@ -5,11 +5,9 @@ import io.replistore.api.KeyRange;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.RangeOptions;
 import io.replistore.api.kv.RangeOptions.Projection;
-import io.replistore.api.kv.Sort;
 import io.replistore.core.internal.common.value.RangeSet;
 import io.replistore.core.internal.store.codec.IndexEntry;
 import io.replistore.core.internal.store.mvcc.MvccWriter;
-import io.replistore.core.internal.store.mvcc.read.RangeReader;
 import io.replistore.core.internal.store.mvcc.read.ResponseSize;
 import java.util.List;
 import java.util.TreeMap;
@@ -27,15 +25,15 @@ import org.jspecify.annotations.Nullable;
 final class ResponseSizer {
   private final MvccWriter writer;
   private final ResponseSize meter;
-  private final boolean limitsSorts;
+  private final FormerRules former;
 
   /** The lengths of the values put so far. */
   private final TreeMap<Bytes, Integer> puts = new TreeMap<>();
 
   private final RangeSet deleted = new RangeSet();
 
-  private ResponseSizer(MvccWriter writer, long bytesMax, boolean limitsSorts) {
-    this.limitsSorts = limitsSorts;
+  private ResponseSizer(MvccWriter writer, long bytesMax, FormerRules former) {
+    this.former = former;
     this.writer = writer;
     this.meter = new ResponseSize(bytesMax);
   }
@@ -43,16 +41,14 @@ final class ResponseSizer {
   /**
    * Checks that the response to {@code ops}, given in execution order, is at most {@code bytesMax}.
    *
-   * @param limitsSorts false if a release before 0.5.0 may apply the same entry; those releases
-   *     count all matches of a sorted read
    * @throws io.replistore.api.error.ResponseTooLargeException if the response is larger
    */
-  static void check(MvccWriter writer, List<Op> ops, long bytesMax, boolean limitsSorts) {
+  static void check(MvccWriter writer, List<Op> ops, long bytesMax, FormerRules former) {
     if (isAtMostOneEntry(ops)) {
       // Always allowed, and the common case: a few compares, a few puts, perhaps a get.
       return;
     }
-    ResponseSizer sizer = new ResponseSizer(writer, bytesMax, limitsSorts);
+    ResponseSizer sizer = new ResponseSizer(writer, bytesMax, former);
     ops.forEach(sizer::add);
   }
 
@@ -105,27 +101,13 @@ final class ResponseSizer {
   }
 
   private void addRead(Op.Range range) {
-    RangeOptions options = limitsSorts ? range.options() : asBeforeLimitedSorts(range);
+    RangeOptions options = former.sizedAs(range);
     if (options.read().atRevision().isPresent()) {
       meter.addRange(writer, range.range(), options, key -> true);
     } else {
       meter.addRange(writer, range.range(), options, this::isUnchanged);
       addPutsIn(range.range());
     }
-  }
-
-  /** A read in key order that returns what older releases hold in memory for {@code range}. */
-  private static RangeOptions asBeforeLimitedSorts(Op.Range range) {
-    RangeOptions options = range.options();
-    if (range.range().isSingle() || options.sort().equals(Sort.BY_KEY)) {
-      return options;
-    }
-    return new RangeOptions(
-        options.read(),
-        Sort.BY_KEY,
-        RangeOptions.UNLIMITED,
-        options.filter(),
-        RangeReader.held(options));
   }
 
   private boolean isUnchanged(Bytes key) {

@@ -9,7 +9,6 @@ import io.replistore.api.error.MemberRemovedException;
 import io.replistore.api.error.MembershipChangeInProgressException;
 import io.replistore.api.error.NotLearnerException;
 import io.replistore.api.error.QuorumAtRiskException;
-import io.replistore.core.internal.store.members.ClusterVersion.Feature;
 import io.replistore.core.internal.store.members.MemberChange.AddLearner;
 import io.replistore.core.internal.store.members.MemberChange.Bootstrap;
 import io.replistore.core.internal.store.members.MemberChange.Demote;
@@ -73,12 +72,6 @@ public record MemberTable(
     ClusterVersion version) {
   /** The maximum number of learners. */
   public static final int LEARNERS_MAX = 100;
-
-  /**
-   * The maximum number of learners in a cluster without a cluster ID. Its members may run an older
-   * release, and all must compute the same result.
-   */
-  static final int LEARNERS_MAX_WITH_OLDER_RELEASES = 1;
 
   /** How many settled changes are remembered. */
   public static final int SETTLED_MAX = 16;
@@ -176,6 +169,11 @@ public record MemberTable(
     return members.stream().map(MemberEntry::toMember).toList();
   }
 
+  /** The number of members without a vote. */
+  public long learnerCount() {
+    return members.stream().filter(member -> !member.voter()).count();
+  }
+
   /** The result of the change {@code number}; empty if it is not remembered. */
   public Optional<Settled> settled(long number) {
     return settled.stream().filter(one -> one.number() == number).findFirst();
@@ -216,8 +214,7 @@ public record MemberTable(
   }
 
   private MemberTable held(Hold hold) {
-    Optional<MemberId> by =
-        Optional.of(hold.by()).filter(id -> hold.isHeld() && version.supports(Feature.AUTOPILOT));
+    Optional<MemberId> by = Optional.of(hold.by()).filter(_ -> hold.isHeld());
     return new MemberTable(members, removed, pending, settled, clusterId, by, replaced, version);
   }
 
@@ -251,13 +248,8 @@ public record MemberTable(
     }
     if (change instanceof AddLearner add) {
       checkFree(add.id(), add.address());
-      long learners = members.stream().filter(member -> !member.voter()).count();
-      int max =
-          version.supports(Feature.MULTIPLE_LEARNERS)
-              ? LEARNERS_MAX
-              : LEARNERS_MAX_WITH_OLDER_RELEASES;
-      if (learners >= max) {
-        throw new LimitExceededException("learnersMax", learners + 1, max);
+      if (learnerCount() >= LEARNERS_MAX) {
+        throw new LimitExceededException("learnersMax", learnerCount() + 1, LEARNERS_MAX);
       }
       return;
     }
