@@ -2,11 +2,18 @@ package io.replistore.core;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.cluster.Cluster;
+import io.replistore.api.cluster.RollbackWindow;
 import io.replistore.api.error.StorageException;
+import io.replistore.core.internal.recipes.Proxies;
 import io.replistore.core.internal.store.storage.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.zip.CRC32C;
 
 /** Leaves in a data directory what release 0.4.0 would. */
@@ -14,7 +21,8 @@ public final class PreviousRelease {
   private PreviousRelease() {}
 
   /**
-   * A cluster that bootstraps from such directories has format 4, and is in its rollback window.
+   * Release 0.8.0 bootstraps a cluster in format 4 from such directories, and so does a member with
+   * that minimum version.
    */
   public static void create(Path directory, String member) {
     String lines = "format=1\ncluster=any\nmember=" + member + "\nterm=0\nindex=0\n";
@@ -27,6 +35,27 @@ public final class PreviousRelease {
     } catch (IOException e) {
       throw new StorageException("cannot create " + directory, e);
     }
+  }
+
+  /** {@code store} with a rollback window until it is finalized. This release never opens one. */
+  public static ReplicatedStore withRollbackWindow(ReplicatedStore store) {
+    AtomicReference<RollbackWindow> window =
+        new AtomicReference<>(new RollbackWindow("0.4.0", Optional.empty(), List.of(), List.of()));
+    Cluster cluster =
+        Proxies.of(
+            Cluster.class,
+            store.cluster(),
+            (method, args) ->
+                switch (method.getName()) {
+                  case "rollbackWindow" -> Optional.ofNullable(window.get());
+                  case "finalizeUpgrade" -> window.getAndSet(null);
+                  default -> Proxies.call(store.cluster(), method, args);
+                });
+    return Proxies.of(
+        ReplicatedStore.class,
+        store,
+        (method, args) ->
+            method.getName().equals("cluster") ? cluster : Proxies.call(store, method, args));
   }
 
   public static void open(Path directory) {

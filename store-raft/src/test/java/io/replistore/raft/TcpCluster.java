@@ -8,6 +8,8 @@ import io.replistore.api.cluster.Role;
 import io.replistore.api.cluster.StoreMetrics;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.LoopbackPorts;
+import io.replistore.core.PreviousRelease;
+import io.replistore.core.internal.store.members.ClusterVersion;
 import io.replistore.raft.internal.RaftMember;
 import io.replistore.raft.internal.RealMembers;
 import java.nio.file.Path;
@@ -29,6 +31,7 @@ final class TcpCluster implements AutoCloseable {
   private final Map<String, String> addresses = new LinkedHashMap<>();
   private final Map<String, RaftMember> open = new ConcurrentSkipListMap<>();
   private final UnaryOperator<RaftStoreConfig.Builder> options;
+  private ClusterVersion minimum = ClusterVersion.MINIMUM;
 
   TcpCluster(Path root, int size, UnaryOperator<RaftStoreConfig.Builder> options) {
     this.root = root;
@@ -87,6 +90,12 @@ final class TcpCluster implements AutoCloseable {
     return List.copyOf(addresses.keySet());
   }
 
+  /** Makes it bootstrap in format 4 with a rollback window, as if format 5 were new. */
+  void holdInFormat4() {
+    minimum = ClusterVersion.V0_4;
+    names().forEach(member -> PreviousRelease.create(directory(member), member));
+  }
+
   /** Starts all members and makes the first one campaign, ahead of any election timeout. */
   void startAll() {
     bootstrap(names());
@@ -102,7 +111,7 @@ final class TcpCluster implements AutoCloseable {
   }
 
   ReplicatedStore start(String member) {
-    RaftMember started = RealMembers.open(config(member).build());
+    RaftMember started = RealMembers.open(config(member).build(), minimum);
     open.put(member, started);
     return started.store();
   }

@@ -2,16 +2,12 @@ package io.replistore.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
-import io.replistore.api.cluster.Alarm;
-import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.ResponseTooLargeException;
 import io.replistore.api.kv.Op;
 import io.replistore.core.NeedsProcesses;
-import io.replistore.core.PreviousRelease;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
@@ -19,7 +15,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** More keys with a TTL than the heap could hold, before and after the switch to format 5. */
+/** More keys with a TTL than the heap could hold. */
 @NeedsProcesses
 class TtlKeysInSmallHeapTest {
   private static final Duration DAY = Duration.ofDays(1);
@@ -29,8 +25,7 @@ class TtlKeysInSmallHeapTest {
   private static final int HEAP_MIB = 32;
 
   @Test
-  void rollbackWindow_warnsAndThenRejects_untilTheUpgradeIsFinalized(@TempDir Path root)
-      throws Exception {
+  void put_moreThanTheHeapCouldTrack_raisesNoAlarm(@TempDir Path root) throws Exception {
     SmallHeap.run(Member.class, HEAP_MIB, root);
   }
 
@@ -43,14 +38,7 @@ class TtlKeysInSmallHeapTest {
     public static void main(String[] args) {
       try (TcpCluster cluster =
           new TcpCluster(Path.of(args[0]), 1, o -> o.requestTimeout(TIMEOUT))) {
-        PreviousRelease.create(cluster.directory("a"), "a");
-        fillTheHeap(cluster.start("a"));
-        cluster.stop("a");
-        ReplicatedStore store = cluster.start("a");
-        workWhileFull(store);
-        store.cluster().finalizeUpgrade();
-        await().atMost(TIMEOUT).until(() -> store.status().alarms().isEmpty());
-        exceedTheHeap(store);
+        exceedTheHeap(cluster.start("a"));
       }
     }
 
@@ -64,28 +52,6 @@ class TtlKeysInSmallHeapTest {
                     .toArray(Op[]::new))
             .commit();
       }
-    }
-
-    private static void fillTheHeap(ReplicatedStore store) {
-      putWhile(store, () -> store.status().alarms().isEmpty());
-      assertThat(store.status().alarms()).containsExactly(Alarm.TOO_MANY_LEASES);
-      int atTheAlarm = keys;
-
-      assertThatThrownBy(() -> putWhile(store, () -> true))
-          .isInstanceOf(NoSpaceException.class)
-          .hasMessageContainingAll("finalize the upgrade", "nothing was changed");
-      assertThat(keys).isGreaterThan(3 * atTheAlarm);
-    }
-
-    private static void workWhileFull(ReplicatedStore store) {
-      store.kv().put("plain", "");
-      assertThat(store.cluster().localHealth().healthy()).isFalse();
-      assertThat(store.cluster().localHealth().reason()).contains("finalize the upgrade");
-      assertThatThrownBy(() -> store.leases().grant(DAY)).isInstanceOf(NoSpaceException.class);
-      store.leases().revoke(store.leases().grant(Duration.ofSeconds(60)).id());
-      store.coordination().openSession(o -> o.ttl(DAY)).close();
-      store.kv().delete(KeyRange.prefix("/seen/"));
-      putWhile(store, () -> !store.status().alarms().contains(Alarm.NO_SPACE));
     }
 
     private static void exceedTheHeap(ReplicatedStore store) {

@@ -14,12 +14,14 @@ import io.replistore.api.error.CorruptionException;
 import io.replistore.core.BackupFolder;
 import io.replistore.core.NeedsProcesses;
 import io.replistore.core.internal.store.codec.LatestCodec;
+import io.replistore.core.internal.store.members.ClusterVersion;
 import io.replistore.core.internal.store.storage.DurableFiles;
 import io.replistore.core.internal.store.storage.OrderedStorage;
 import io.replistore.core.internal.store.storage.StorageBatch;
 import io.replistore.core.internal.store.storage.Table;
 import io.replistore.core.internal.store.storage.rocksdb.RocksDbOptions;
 import io.replistore.core.internal.store.storage.rocksdb.RocksDbStorage;
+import io.replistore.raft.upgrade.StoredCopy;
 import io.replistore.simulator.Simulated;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -106,6 +108,22 @@ class CorruptionCheckTest {
 
     awaitStopped(back);
     assertOthersUntouched(damaged);
+  }
+
+  @Test
+  void clusterHasBootstrappedWithoutOneMember_isChecked() throws IOException {
+    cluster.close();
+    DurableFiles.deleteTree(root);
+    cluster = new TcpCluster(root, 3, o -> o.corruptionCheckInterval(interval));
+    cluster.bootstrap(List.of("a", "b"));
+    cluster.any().kv().put("price", "1000");
+    cluster.get("b").kv().get("price");
+    cluster.stop("b");
+    assertThat(StoredCopy.in(cluster.directory("b")).version()).isEqualTo(ClusterVersion.CURRENT);
+    changeLastDigit("b", '1');
+    cluster.start("b");
+
+    await().until(() -> cluster.get("a").status().alarms().contains(Alarm.CORRUPT));
   }
 
   @Test

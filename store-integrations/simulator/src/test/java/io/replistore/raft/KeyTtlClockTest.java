@@ -14,7 +14,6 @@ import io.replistore.api.kv.Op;
 import io.replistore.api.kv.PutOptions;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.NeedsProcesses;
-import io.replistore.core.PreviousRelease;
 import io.replistore.simulator.Simulated;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.SimulatedMember;
@@ -271,28 +270,6 @@ class KeyTtlClockTest {
 
       assertThat(entriesWithin(cluster.any(), 40)).isZero();
       assertThat(session.isAlive()).isTrue();
-    }
-  }
-
-  @Test
-  void upgrade_keepsTheAgeOfKeys_andEndsTheirCheckpoints() {
-    try (TcpCluster cluster = new TcpCluster(root, 3, o -> o)) {
-      cluster.names().forEach(name -> PreviousRelease.create(cluster.directory(name), name));
-      cluster.startAll();
-      ReplicatedStore store = cluster.get(cluster.follower());
-      pass(10_000);
-      store.kv().put("lasting", "", o -> o.ttl(Duration.ofDays(1)));
-      Duration due = putBoth(store);
-      assertThat(store.cluster().rollbackWindow().orElseThrow().describe())
-          .contains("keys with a TTL");
-
-      store.cluster().finalizeUpgrade();
-      pass(3_000);
-      cluster.stop(cluster.leader());
-      pass(500);
-
-      assertThat(entriesWithin(store, 10)).as("one tick per second").isBetween(9L, 11L);
-      assertBothExpire(store, due, due.plusSeconds(2));
     }
   }
 }

@@ -13,10 +13,10 @@ import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.core.NeedsProcesses;
 import io.replistore.core.PreviousRelease;
-import io.replistore.core.internal.store.storage.DurableFiles;
+import io.replistore.core.internal.store.members.ClusterVersion;
+import io.replistore.raft.upgrade.StoredCopy;
 import io.replistore.simulator.Simulated;
 import io.replistore.simulator.Simulation;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * When a cluster switches its format. {@code RollingUpgradeTest} has members that really run 0.4.0.
+ * When a cluster switches its format. This release has no new one, so format 5 stands in for it.
  */
 @Simulated(seeds = 1)
 @NeedsProcesses
@@ -39,7 +39,7 @@ class RollbackWindowTest {
 
   private TcpCluster upgraded(int size, Duration window) {
     TcpCluster cluster = new TcpCluster(root, size, o -> o.finalizeUpgradeAfter(window));
-    cluster.names().forEach(name -> PreviousRelease.create(cluster.directory(name), name));
+    cluster.holdInFormat4();
     cluster.startAll();
     cluster.any().kv().put("k", "v");
     return cluster;
@@ -107,19 +107,6 @@ class RollbackWindowTest {
   void window_zero_endsImmediately() {
     try (TcpCluster cluster = upgraded(3, Duration.ZERO)) {
       pass(12);
-      assertFormat(cluster, 5);
-    }
-  }
-
-  @Test
-  void bootstrap_oneMemberStartsLate_hasNoWindow() {
-    try (TcpCluster cluster = new TcpCluster(root, 3, o -> o)) {
-      cluster.bootstrap(List.of("a", "b"));
-      cluster.any().kv().put("k", "v");
-      List.of("a", "b").forEach(cluster::stop);
-      cluster.startAll();
-      pass(20);
-
       assertFormat(cluster, 5);
     }
   }
@@ -198,22 +185,15 @@ class RollbackWindowTest {
   }
 
   @Test
-  void forceNewCluster_keepsTheFormat() throws IOException {
+  void forceNewCluster_formatBelowTheMinimum_startsAtTheMinimum() {
     try (TcpCluster cluster = upgraded(3, WINDOW)) {
-      for (int format : List.of(4, 5)) {
-        cluster.names().forEach(cluster::stop);
-        DurableFiles.deleteTree(cluster.directory("b"));
-        DurableFiles.deleteTree(cluster.directory("c"));
-        RaftRecovery.forceNewCluster(
-            cluster.config("a").build(),
-            cluster.directory("a"),
-            Set.of(MemberId.of("b"), MemberId.of("c")));
-        cluster.names().forEach(cluster::start);
-        pass(30);
+      cluster.names().forEach(cluster::stop);
+      RaftRecovery.forceNewCluster(
+          cluster.config("a").build(),
+          cluster.directory("a"),
+          Set.of(MemberId.of("b"), MemberId.of("c")));
 
-        assertFormat(cluster, format);
-        cluster.any().cluster().finalizeUpgrade();
-      }
+      assertThat(StoredCopy.in(cluster.directory("a")).version()).isEqualTo(ClusterVersion.MINIMUM);
     }
   }
 
@@ -221,7 +201,7 @@ class RollbackWindowTest {
   void restore_intoAnUnwrittenMember_hasNoWindow() {
     Path backup = root.resolve("backup");
     try (TcpCluster cluster = new TcpCluster(root, 1, o -> o)) {
-      PreviousRelease.create(cluster.directory("a"), "a");
+      cluster.holdInFormat4();
       cluster.start("a").maintenance().backup(backup);
       cluster.stop("a");
       RaftRecovery.restore(cluster.config("a").build(), backup);

@@ -223,20 +223,15 @@ class ReplistoreEndpointTest {
 
   @Test
   void finalizeUpgrade_accessGranted_endsTheRollbackWindow() {
-    PreviousRelease.create(directory, "a");
-    RUNNER
-        .withPropertyValues(
-            EXPOSED,
-            UNRESTRICTED,
-            "replistore.member=a",
-            "replistore.address=127.0.0.1:" + LoopbackPorts.free(1).get(0),
-            "replistore.request-timeout=1m",
-            "replistore.data-directory=" + directory)
+    ENDPOINT
+        .withBean(
+            ReplicatedStore.class, () -> PreviousRelease.withRollbackWindow(InMemoryStore.create()))
+        .withPropertyValues(UNRESTRICTED)
         .run(context -> {
           ReplicatedStore store = context.getBean(ReplicatedStore.class);
           ReplistoreEndpoint endpoint = context.getBean(ReplistoreEndpoint.class);
           String path = "replistore/{subject}/{action}";
-          await().until(() -> endpoint.health().containsKey("rollbackWindow"));
+          assertThat(endpoint.health()).containsKey("rollbackWindow");
 
           assertThat(
                   post(context, path, Map.of("subject", "upgrade", "action", "undo")).getStatus())

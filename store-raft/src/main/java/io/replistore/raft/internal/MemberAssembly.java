@@ -244,7 +244,8 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
     Runnable record =
         () -> {
           clusterId.onCommitted(members.table().clusterId());
-          disk.recordVersion(members.table().version());
+          // Even before the migration, this member may store what older releases cannot read.
+          disk.recordVersion(members.table().version().orLater(environment.minimumVersion()));
         };
     record.run();
     members.addListener(record);

@@ -218,6 +218,7 @@ public final class FaultDriver {
       case "cancel" -> cancel(request);
       case "application" -> runApplication(request);
       case "fill" -> fill(request);
+      case "write_leases" -> writeLeases();
       case "content" -> content();
       case "close" -> {
         store.close();
@@ -276,12 +277,23 @@ public final class FaultDriver {
     return stats();
   }
 
+  /** None of them expires during a test. */
+  private ObjectNode writeLeases() {
+    Duration day = Duration.ofDays(1);
+    store.kv().put("/leased/ttl", "first", o -> o.ttl(day));
+    store.kv().put("/leased/ttl", "second", o -> o.ttl(day));
+    LeaseId session = store.coordination().openSession(o -> o.ttl(day)).lease();
+    store.kv().put("/leased/" + session, "", o -> o.lease(session));
+    return status();
+  }
+
   /** Catches up, and reads all that {@link #fill} has written. */
   private ObjectNode content() {
     RangeResult filled = store.kv().range(KeyRange.prefix(FILLED), o -> o.countOnly());
     return stats()
         .put("keys", filled.count())
         .put("hash", store.maintenance().hash(filled.revision()).hash())
+        .put("leases", store.leases().list().leases().size())
         .put("repairs", store.monitoring().repairs());
   }
 

@@ -35,6 +35,7 @@ final class ProcessCluster implements FaultCluster {
   private final Map<String, LoopDisk> disks;
   private final String released;
   private final Set<String> onRelease = new HashSet<>();
+  private final Set<String> keptDown = new HashSet<>();
   private final Map<String, Integer> ports = new TreeMap<>();
   private final Map<String, ProcessEndpoint> open = new ConcurrentHashMap<>();
   private int incarnations;
@@ -47,7 +48,7 @@ final class ProcessCluster implements FaultCluster {
    * @param disks the members' disks; if there are any, faults are power failures
    */
   ProcessCluster(Path root, FaultRun run, Map<String, LoopDisk> disks) {
-    this(root, Optional.of(run), disks, "");
+    this(root, Optional.of(run), disks, "", Set.of());
   }
 
   /**
@@ -56,11 +57,21 @@ final class ProcessCluster implements FaultCluster {
    * @param run records their history, unless it is empty
    */
   static ProcessCluster ofRelease(Path root, Optional<FaultRun> run, String released) {
-    return new ProcessCluster(root, run, Map.of(), released);
+    return new ProcessCluster(root, run, Map.of(), released, Set.of());
+  }
+
+  /** As above, without a history. The members {@code down} are {@linkplain #keepDown kept down}. */
+  static ProcessCluster ofRelease(Path root, String released, Set<String> down) {
+    return new ProcessCluster(root, Optional.empty(), Map.of(), released, down);
   }
 
   private ProcessCluster(
-      Path root, Optional<FaultRun> run, Map<String, LoopDisk> disks, String released) {
+      Path root,
+      Optional<FaultRun> run,
+      Map<String, LoopDisk> disks,
+      String released,
+      Set<String> down) {
+    keptDown.addAll(down);
     this.root = root;
     this.run = run;
     this.disks = disks;
@@ -120,7 +131,7 @@ final class ProcessCluster implements FaultCluster {
   public void heal() {
     Map<String, MemberProcess> starting = new TreeMap<>();
     names().stream()
-        .filter(name -> !open.containsKey(name))
+        .filter(name -> !open.containsKey(name) && !keptDown.contains(name))
         .forEach(name -> starting.put(name, launch(name)));
     starting.forEach((name, process) -> {
       ProcessEndpoint endpoint =
@@ -129,6 +140,17 @@ final class ProcessCluster implements FaultCluster {
       process.awaitReady();
       run.ifPresent(recording -> recording.wholeWatches().opened(endpoint));
     });
+  }
+
+  /** Kills a member, which {@link #heal} does not start until {@link #startAll}. */
+  void keepDown(String name) {
+    keptDown.add(name);
+    kill(name);
+  }
+
+  void startAll() {
+    keptDown.clear();
+    heal();
   }
 
   void kill(String name) {

@@ -83,14 +83,20 @@ final class ProcessEndpoint implements Endpoint {
     return local(request, STEP_TIMEOUT).get("snapshots_made").asLong();
   }
 
+  /** Overwrites a key with a TTL, and leaves a session with a key. */
+  void writeLeases() {
+    local(requests.named("write_leases"), STEP_TIMEOUT);
+  }
+
   /** What a member holds once it has caught up, and what it took to get there since its start. */
-  record Content(long keys, long hash, long snapshotsInstalled, long repairs) {}
+  record Content(long keys, long hash, long leases, long snapshotsInstalled, long repairs) {}
 
   Content content() {
     JsonNode content = local(requests.named("content"), STEP_TIMEOUT);
     return new Content(
         content.get("keys").asLong(),
         content.get("hash").asLong(),
+        content.get("leases").asLong(),
         content.get("snapshots_installed").asLong(),
         content.get("repairs").asLong());
   }

@@ -19,6 +19,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Rolling upgrades from the latest release to this version, and their rollbacks. New features join
@@ -65,6 +67,14 @@ class RollingUpgradeTest {
     try (ProcessCluster cluster =
         ProcessCluster.ofRelease(directory, Optional.empty(), classPathOfRelease())) {
       new FilledRollout(cluster).upAndBack();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 4})
+  void switchRelease_clusterIsInAnOlderFormat_migratesAndRollsBack(int format) {
+    try (OldFormatRollout rollout = new OldFormatRollout(directory, classPathOfRelease(), format)) {
+      rollout.upAndBack();
     }
   }
 

@@ -12,8 +12,8 @@ import java.util.function.BinaryOperator;
 
 /**
  * Leases that are long enough to leave the leader's heap with a checkpoint, which follows each
- * leader change and the upgrade, and to return with a renewal. They never age too fast, and never
- * stop aging. All processes share them, so renewals also race.
+ * leader change, and to return with a renewal. They never age too fast, and never stop aging. All
+ * processes share them, so renewals also race.
  */
 final class LongLeaseWorkload extends RecipeWorkload {
   /** Longer than any seed, so a lease that is not found fails it. */

@@ -43,7 +43,6 @@ import io.replistore.raft.internal.io.rpc.PeerService.Sender;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -89,6 +88,7 @@ final class MembershipService {
             context,
             peers,
             new UpgradeNote(base.disk().notes(), base.disk().version()),
+            base.environment().minimumVersion(),
             state.duties().get(DutyKind.UPGRADE_PROGRESS),
             loop);
     finalizer =
@@ -100,10 +100,7 @@ final class MembershipService {
             new JRaftConfiguration(node, context.ticker(), proposeNoOp),
             proposer::proposeInTerm,
             replication::transfer,
-            table ->
-                peers.allAcceptClusterId(table)
-                    ? OptionalLong.of(table.isEmpty() ? clusterId.own().id() : clusterId.offer())
-                    : OptionalLong.empty(),
+            clusterId::offer,
             upgrade::allowedVersion);
     changes = new MemberChangeRequests(context, leader, this::rejection);
     configured = new ConfiguredPeers(context, peers, state::fail);

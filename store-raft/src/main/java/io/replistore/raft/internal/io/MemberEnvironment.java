@@ -2,6 +2,7 @@ package io.replistore.raft.internal.io;
 
 import io.replistore.api.StoreLimits;
 import io.replistore.core.internal.common.tls.UsageCheck;
+import io.replistore.core.internal.store.members.ClusterVersion;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.TlsConfig;
 import io.replistore.raft.internal.common.context.PauseGate;
@@ -24,9 +25,15 @@ import java.util.function.Supplier;
  * @param gate can pause the member or simulate a crash
  * @param listens whether an empty member listens for an existing cluster before it bootstraps;
  *     false if none can exist on its network
+ * @param minimumVersion {@link ClusterVersion#MINIMUM}. Tests lower it to get a rollback window,
+ *     which otherwise exists only in a release with a new format
  */
 public record MemberEnvironment(
-    Function<RaftStoreConfig, MemberDisk> disks, Network network, PauseGate gate, boolean listens) {
+    Function<RaftStoreConfig, MemberDisk> disks,
+    Network network,
+    PauseGate gate,
+    boolean listens,
+    ClusterVersion minimumVersion) {
   /** Headroom in a frame above the largest request or response, for other entries and headers. */
   private static final long FRAME_BYTES_MARGIN = 8L << 20;
 
@@ -46,17 +53,17 @@ public record MemberEnvironment(
 
   /** The disk of this machine, with the given network and gate. */
   public static MemberEnvironment onDisk(Network network, PauseGate gate) {
-    return new MemberEnvironment(DirectoryDisk::open, network, gate, false);
+    return new MemberEnvironment(DirectoryDisk::open, network, gate, false, ClusterVersion.MINIMUM);
   }
 
   /** The given disk, network and gate. */
   public static MemberEnvironment on(MemberDisk disk, Network network, PauseGate gate) {
-    return new MemberEnvironment(config -> disk, network, gate, false);
+    return new MemberEnvironment(config -> disk, network, gate, false, ClusterVersion.MINIMUM);
   }
 
   /** A copy for a network on which a cluster may already exist. */
   public MemberEnvironment listening() {
-    return new MemberEnvironment(disks, network, gate, true);
+    return new MemberEnvironment(disks, network, gate, true, minimumVersion);
   }
 
   /** The network of this machine. Throws if the certificates are invalid. */

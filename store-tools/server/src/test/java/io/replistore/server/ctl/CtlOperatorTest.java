@@ -8,7 +8,6 @@ import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.StoreLimits;
 import io.replistore.core.InMemoryStore;
-import io.replistore.core.LoopbackPorts;
 import io.replistore.core.NeedsSockets;
 import io.replistore.core.PreviousRelease;
 import io.replistore.core.internal.store.codec.LatestCodec;
@@ -20,8 +19,6 @@ import io.replistore.core.internal.store.storage.rocksdb.RocksDbStorage;
 import io.replistore.gateway.EtcdGateway;
 import io.replistore.gateway.GatewayConfig;
 import io.replistore.gateway.GatewayLimits;
-import io.replistore.raft.RaftStore;
-import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestClusterOptions;
 import io.replistore.raft.testing.TestMember;
@@ -202,19 +199,10 @@ class CtlOperatorTest {
   }
 
   @Test
-  void finalizeUpgrade_endsTheRollbackWindow(@TempDir Path directory) throws Exception {
-    PreviousRelease.create(directory, "a");
-    RaftStoreConfig config =
-        RaftStoreConfig.builder()
-            .clusterName("c")
-            .self("a", "127.0.0.1:" + LoopbackPorts.free(1).get(0))
-            .requestTimeout(Duration.ofMinutes(1))
-            .dataDirectory(directory)
-            .build();
-    try (ReplicatedStore store = RaftStore.open(config);
+  void finalizeUpgrade_endsTheRollbackWindow() throws Exception {
+    try (ReplicatedStore store = PreviousRelease.withRollbackWindow(InMemoryStore.create());
         EtcdGateway gateway = gateway(store)) {
-      await()
-          .until(() -> store.cluster().isReady() && store.cluster().rollbackWindow().isPresent());
+
       assertThat(page(gateway, "/health")).doesNotContain("rollback");
       assertThat(page(gateway, "/health?verbose")).contains("a rollback to 0.4.0 is possible");
 

@@ -26,6 +26,12 @@ public enum ClusterVersion {
   /** The version of this release. */
   public static final ClusterVersion CURRENT = V0_5;
 
+  /**
+   * The oldest version that a cluster runs in. A leader migrates older data to it at once, and a
+   * member rejects the peers of older releases.
+   */
+  public static final ClusterVersion MINIMUM = V0_5;
+
   private final int format;
 
   ClusterVersion(int format) {

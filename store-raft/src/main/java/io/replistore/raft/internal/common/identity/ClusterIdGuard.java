@@ -218,7 +218,7 @@ public final class ClusterIdGuard {
     }
   }
 
-  /** The ID to propose for an existing cluster that has none. */
+  /** The ID for the member table. A log of release 0.1.0 has none, so it gets one now. */
   public synchronized long offer() {
     if (own.id() == 0) {
       set(ClusterId.ofExistingCluster(random));

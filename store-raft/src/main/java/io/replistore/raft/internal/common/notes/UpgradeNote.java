@@ -6,9 +6,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a member remembers about its upgrade. Release 0.4.0 deletes {@link Note#UPGRADE} when it
- * opens the directory, so a rollback restarts the window even if no newer member was running to see
- * it. A missing or damaged file has the same effect.
+ * What a member remembers about its upgrade. The previous release deletes {@link Note#UPGRADE} when
+ * it opens the directory, so a rollback restarts the window even if no newer member was running to
+ * see it. A missing or damaged file has the same effect.
  */
 public final class UpgradeNote {
   private static final String FORMAT_LINE = "format=" + ClusterVersion.CURRENT.format() + "\n";

@@ -8,7 +8,6 @@ import io.replistore.core.internal.common.time.LogThrottle;
 import io.replistore.core.internal.store.members.ClusterVersion;
 import io.replistore.core.internal.store.members.ClusterVersion.Feature;
 import io.replistore.core.internal.store.members.MemberEntry;
-import io.replistore.core.internal.store.members.MemberTable;
 import io.replistore.core.time.Ticker;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.peers.Peer.Contact;
@@ -296,39 +295,6 @@ public final class KnownPeers {
             .filter(id -> state(id).mayHaveData())
             .allMatch(
                 id -> get(id).lacks(Feature.MESSAGE_HEADERS) && emptyCandidates.containsKey(id));
-  }
-
-  /**
-   * Whether the cluster can get its ID. It cannot while any member might run 0.1.0, which could not
-   * read the command that sets it. A member may have been downgraded since this member last queried
-   * it as a follower.
-   */
-  public boolean allAcceptClusterId(MemberTable current) {
-    boolean isNew = current.isEmpty();
-    return members.others().stream()
-        .map(this::get)
-        .allMatch(peer ->
-            (isNew || peer.wasContactedSince(leadingSinceNanos))
-                && peer.header()
-                    .map(header -> !own().isOtherClusterThan(header))
-                    .orElse(isNew && peer.hasMissedRequest()));
-  }
-
-  /**
-   * The newest release that all members are known to run, given that they support cluster IDs. As
-   * above, only responses to this leader count for an existing cluster.
-   */
-  public ClusterVersion commonVersion(MemberTable current) {
-    ClusterVersion common = ClusterVersion.CURRENT;
-    for (MemberId id : members.others()) {
-      Peer peer = get(id);
-      if (peer.version().isBefore(ClusterVersion.V0_3)
-          || (!current.isEmpty() && !peer.wasContactedSince(leadingSinceNanos))) {
-        return ClusterVersion.V0_2;
-      }
-      common = peer.version().isBefore(common) ? peer.version() : common;
-    }
-    return common;
   }
 
   /** The members that have not shown this leader that they are running this release. */

@@ -7,7 +7,6 @@ import io.replistore.core.internal.common.duty.Duty;
 import io.replistore.core.internal.common.duty.DutyKind;
 import io.replistore.core.internal.common.health.DataCheck;
 import io.replistore.core.internal.engine.state.LocalState;
-import io.replistore.core.internal.store.members.ClusterVersion.Feature;
 import io.replistore.core.time.Ticker;
 import io.replistore.raft.internal.common.context.LeaderTracker;
 import io.replistore.raft.internal.common.context.MemberContext;
@@ -88,7 +87,7 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
   private boolean isEnabled() {
     return !interval.isZero()
         && !members.isAlone()
-        && members.table().version().supports(Feature.CORRUPTION_CHECK)
+        && !members.table().isEmpty()
         && context.lifecycle().isActive();
   }
 

@@ -2,7 +2,6 @@ package io.replistore.raft.internal.control.health;
 
 import io.replistore.api.cluster.AutopilotStatus;
 import io.replistore.api.cluster.Member;
-import io.replistore.core.internal.store.members.ClusterVersion.Feature;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.Members;
@@ -40,7 +39,7 @@ final class ReplacementGate {
   private boolean applies() {
     return config.voters().isPresent()
         && !config.neverVotes()
-        && members.table().version().supports(Feature.AUTOPILOT)
+        && !members.table().isEmpty()
         && (!members.isVoter() || members.voters().size() % 2 == 0);
   }
 

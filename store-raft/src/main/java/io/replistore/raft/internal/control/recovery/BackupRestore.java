@@ -66,7 +66,7 @@ public final class BackupRestore {
                 0,
                 baseOf(restored, options),
                 DirectorySeed.termByClock(),
-                ClusterVersion.V0_5));
+                ClusterVersion.CURRENT));
   }
 
   /**

@@ -301,9 +301,8 @@ public final class ForceNewCluster {
         .filter(member -> !member.id().equals(config.self()))
         .map(ForceNewCluster::expected)
         .forEach(members::add);
-    // A finalized upgrade stays so. Older formats rise again when the other members have returned.
-    ClusterVersion stored = DirectoryDisk.versionOf(copy);
-    ClusterVersion version = stored.isBefore(ClusterVersion.V0_5) ? ClusterVersion.V0_2 : stored;
+    // The replay has raised the copy to the minimum version. An open rollback window stays open.
+    ClusterVersion version = DirectoryDisk.versionOf(copy);
     MemberTable table =
         new MemberTable(
             members,

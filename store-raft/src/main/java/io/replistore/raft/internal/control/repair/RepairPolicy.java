@@ -86,8 +86,7 @@ final class RepairPolicy {
     }
     ClusterHealth cluster = known.get();
     if (!now.peerReports().hasClusterId()) {
-      return new Decision(
-          Action.WAIT, "a cluster with members on 0.1.0 cannot readmit a member: upgrade them");
+      return new Decision(Action.WAIT, "the cluster has no ID yet, so it cannot readmit a member");
     }
 
     if (now.isReplaced() && names(cluster, member -> isRunning(member, now)).contains(now.self())) {

@@ -7,7 +7,6 @@ import io.replistore.api.internal.Log;
 import io.replistore.core.internal.common.duty.Duty;
 import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.store.members.ClusterVersion;
-import io.replistore.core.internal.store.members.Incarnation;
 import io.replistore.core.internal.store.members.MemberTable;
 import io.replistore.raft.internal.common.context.LeaderTracker;
 import io.replistore.raft.internal.common.context.MemberContext;
@@ -34,9 +33,6 @@ import org.jspecify.annotations.Nullable;
 public final class UpgradeClock {
   private static final Log log = Slf4jLog.of(UpgradeClock.class);
 
-  /** Formats up to this one have no rollback window. */
-  private static final ClusterVersion IMMEDIATE = ClusterVersion.V0_4;
-
   /** A longer gap between two rounds means that this process was suspended. */
   private static final Duration STEP_MAX = Duration.ofSeconds(15);
 
@@ -47,11 +43,11 @@ public final class UpgradeClock {
   private final Members members;
   private final KnownPeers peers;
   private final UpgradeNote storage;
+  private final ClusterVersion minimum;
   private final Executor loop;
   private final Duty duty;
   private final AtomicBoolean isSaving = new AtomicBoolean();
   private volatile UpgradeProgress progress;
-  private volatile boolean hasSeenOlderRelease;
 
   // Only used by the loop.
   private long countedTerm;
@@ -61,31 +57,34 @@ public final class UpgradeClock {
 
   private record Logged(boolean isCounting, long nanos) {}
 
-  /** {@code loop} is the thread that calls {@link #onRound}. */
+  /**
+   * Continues from the time in {@code storage}.
+   *
+   * @param minimum formats up to this one have no rollback window
+   * @param loop the thread that calls {@link #onRound}
+   */
   public UpgradeClock(
-      MemberContext context, KnownPeers peers, UpgradeNote storage, Duty duty, Executor loop) {
+      MemberContext context,
+      KnownPeers peers,
+      UpgradeNote storage,
+      ClusterVersion minimum,
+      Duty duty,
+      Executor loop) {
     this.duty = duty;
     this.context = context;
     this.members = context.members();
     this.peers = peers;
     this.storage = storage;
+    this.minimum = minimum;
     this.loop = loop;
     progress = progress(storage.elapsed(), members.others());
   }
 
   /** The version that the leader may give {@code table} now. Any thread. */
   public ClusterVersion allowedVersion(MemberTable table) {
-    ClusterVersion common = peers.commonVersion(table);
-    boolean isHeld = IMMEDIATE.isBefore(common) && !isNewCluster(table) && !progress.isComplete();
-    return isHeld ? IMMEDIATE : common;
-  }
-
-  /** A new cluster stays below format 3 until its leader has seen all initial members. */
-  private boolean isNewCluster(MemberTable table) {
-    return !hasSeenOlderRelease
-        && table.version().isBefore(ClusterVersion.V0_3)
-        && storage.isNew()
-        && members.incarnation(members.self()).number() == Incarnation.FIRST;
+    boolean isNewCluster = table.clusterId() == 0 && storage.isNew();
+    boolean isWindowOver = progress.isComplete() && peers.notUpgraded().isEmpty();
+    return isNewCluster || isWindowOver ? ClusterVersion.CURRENT : minimum;
   }
 
   /** Any thread. */
@@ -96,7 +95,7 @@ public final class UpgradeClock {
   /** Any thread. */
   public Optional<RollbackWindow> window() {
     ClusterVersion version = members.table().version();
-    if (version.isBefore(IMMEDIATE) || !version.isBefore(ClusterVersion.CURRENT)) {
+    if (version.isBefore(minimum) || !version.isBefore(ClusterVersion.CURRENT)) {
       return Optional.empty();
     }
     UpgradeProgress now = progress;
@@ -106,9 +105,7 @@ public final class UpgradeClock {
   }
 
   public void onRound() {
-    if (members.others().stream().anyMatch(id -> peers.get(id).runsOlderRelease())) {
-      hasSeenOlderRelease = true;
-    }
+
     if (window().isPresent()) {
       advance(context.leadership().view());
       saveIfDue();

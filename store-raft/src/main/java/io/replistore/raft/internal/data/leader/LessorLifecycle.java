@@ -16,7 +16,6 @@ import io.replistore.core.internal.store.lease.EntryClock;
 import io.replistore.core.internal.store.lease.LeaseProposals;
 import io.replistore.core.internal.store.lease.Lessor;
 import io.replistore.core.internal.store.lease.LessorOptions;
-import io.replistore.core.internal.store.members.ClusterVersion;
 import io.replistore.core.time.Ticker;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.common.context.LeaderTracker;
@@ -67,16 +66,15 @@ public final class LessorLifecycle implements AutoCloseable {
         leadership.addListener(view -> {
           if (view.isLeading()) {
             promote(state, new TermProposals(proposer, view.term(), proposalTimeout));
-            startClock(state, view);
+            lessor.startClock(view.term(), LessorListener.schedule(state), Lessor.COMMIT_WAIT_MAX);
           } else {
             lessor.demote();
           }
         });
-    Runnable unfollowVersion =
-        state.members().addListener(table -> startClock(state, leadership.view()));
+
     return () -> {
       unfollowLeader.run();
-      unfollowVersion.run();
+
       lessor.demote();
     };
   }
@@ -98,15 +96,6 @@ public final class LessorLifecycle implements AutoCloseable {
           proposals);
     } catch (StoreException e) {
       state.fail(e);
-    }
-  }
-
-  /** A restored state has the clock before its cluster has a version. */
-  private void startClock(LocalState state, LeaderTracker.View view) {
-    boolean isSupported =
-        state.members().table().version().supports(ClusterVersion.Feature.LEASE_CLOCK);
-    if (view.isLeading() && (isSupported || state.leases().hasClock())) {
-      lessor.startClock(view.term(), LessorListener.schedule(state), Lessor.COMMIT_WAIT_MAX);
     }
   }
 

@@ -274,7 +274,7 @@ final class DataDirectory implements AutoCloseable {
     written = identity;
     if (identity.isBlank() && identity.member().equals(member.name())) {
       // The cluster name may have been wrong, so that the peers rejected this member.
-      record(new DirectoryIdentity(cluster, member.name(), 0, 0));
+      record(new DirectoryIdentity(cluster, member.name(), 0, 0).with(identity.version()));
     }
     check(identity, cluster, member);
   }

@@ -229,6 +229,6 @@ record DirectoryIdentity(
 
   /** Whether the member has not joined any cluster yet, so this only reflects its configuration. */
   boolean isBlank() {
-    return equals(new DirectoryIdentity(cluster, member, 0, 0));
+    return equals(new DirectoryIdentity(cluster, member, 0, 0).with(version));
   }
 }

@@ -63,34 +63,6 @@ class KnownPeersTest {
     assertThat(peers.mayVoteForEmpty(B)).as("c may have data by now").isFalse();
   }
 
-  /** It could not decode the command that sets the ID, and would stop. */
-  @Test
-  void allAcceptClusterId_memberOfAnOlderReleaseQueries_waitsForItsUpgrade() {
-    peers.onHeader(B, UPGRADED, Optional.empty());
-    peers.onOlderRelease(C);
-
-    peers.onPolledBy(C, null);
-    assertThat(peers.allAcceptClusterId(table)).isFalse();
-
-    peers.onPolledBy(C, UPGRADED);
-    assertThat(peers.allAcceptClusterId(table)).isTrue();
-  }
-
-  /** A member may have been downgraded meanwhile, which only its leader knows. */
-  @Test
-  void allAcceptClusterId_responsesPredateItsLeadership_queriesAgain() {
-    peers.onHeader(B, UPGRADED, Optional.empty());
-    peers.onHeader(C, UPGRADED, Optional.empty());
-    ticker.advance(Duration.ofMillis(1));
-
-    peers.onLeading();
-    peers.onHeader(B, UPGRADED, Optional.empty());
-    assertThat(peers.allAcceptClusterId(table)).isFalse();
-
-    peers.onHeader(C, UPGRADED, Optional.empty());
-    assertThat(peers.allAcceptClusterId(table)).isTrue();
-  }
-
   /** It does not report whether it has entries, but it votes. */
   @Test
   void withData_memberOfAnOlderRelease_canElectALeader() {

@@ -174,14 +174,6 @@ class OverdueCheckTest {
   }
 
   @Test
-  void olderRelease_isNotOverdue() {
-    open(ClusterVersion.V0_2, HOUR);
-    pass(Duration.ofHours(10));
-
-    assertThat(isOverdue()).isFalse();
-  }
-
-  @Test
   void checkIsOff_isNotOverdue() {
     open(ClusterVersion.CURRENT, Duration.ZERO);
     pass(Duration.ofHours(10));

@@ -35,7 +35,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Member a leads b in a cluster of format 4, with default options. */
+/** Member a leads b in a cluster of format 4, as if that were the minimum version. */
 class UpgradeClockTest {
   private static final MemberId A = MemberId.of("a");
   private static final MemberId B = MemberId.of("b");
@@ -61,7 +61,7 @@ class UpgradeClockTest {
   private final FakeNotes notes = new FakeNotes();
   private final UpgradeNote storage = new UpgradeNote(notes, ClusterVersion.CURRENT);
   private final UpgradeClock clock =
-      new UpgradeClock(context, prober.known(), storage, duty, Runnable::run);
+      new UpgradeClock(context, prober.known(), storage, ClusterVersion.V0_4, duty, Runnable::run);
 
   @BeforeEach
   void lead() {
@@ -122,7 +122,7 @@ class UpgradeClockTest {
   }
 
   @Test
-  void allowedVersion_olderFormat_risesTo4Immediately() {
+  void allowedVersion_olderFormat_risesToTheMinimumImmediately() {
     assertThat(clock.allowedVersion(table(ClusterVersion.V0_3))).isEqualTo(ClusterVersion.V0_4);
   }
 

@@ -3,7 +3,6 @@ package io.replistore.raft.internal.control.membership.autopilot;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.MemberReport;
 import io.replistore.core.internal.common.health.MemberState;
-import io.replistore.core.internal.store.members.ClusterVersion.Feature;
 import io.replistore.core.internal.store.members.MemberEntry;
 import io.replistore.core.internal.store.members.MemberTable;
 import io.replistore.raft.RaftStoreConfig;
@@ -112,12 +111,10 @@ public final class ClusterObserver {
   }
 
   private Optional<String> obstacle(MemberTable table, PeerTable peers) {
-    if (table.isEmpty()) {
+    if (table.clusterId() == 0) {
       return Optional.of("the cluster is bootstrapping");
     }
-    if (!table.version().supports(Feature.AUTOPILOT)) {
-      return Optional.of("some members may run an older release");
-    }
+
     if (table.pausedBy().isPresent()) {
       return Optional.of("autopilot is paused by " + table.pausedBy().get());
     }
@@ -135,7 +132,7 @@ public final class ClusterObserver {
     Optional<MemberSettings> reported = peer.settings();
     return reported.isPresent()
         ? disagreement(reported.get())
-        : Optional.of(id + " is configured without voters, or runs an older release");
+        : Optional.of(id + " is configured without voters");
   }
 
   /** How the options of another instance differ from those of this leader; empty if they do not. */

@@ -35,10 +35,10 @@ import io.replistore.raft.internal.common.context.Retries;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 
 /**
  * Completes the pending membership change while this member is the leader. It compares the member
@@ -68,7 +68,7 @@ public final class MemberChangeDriver {
   private final LogConfiguration configuration;
   private final TermProposer proposer;
   private final BooleanSupplier transfer;
-  private final Function<MemberTable, OptionalLong> clusterId;
+  private final LongSupplier clusterId;
   private final Function<MemberTable, ClusterVersion> allowedVersion;
   private final Procedures thread;
   private final MemberClock clock;
@@ -96,7 +96,7 @@ public final class MemberChangeDriver {
    * @param thread must run one procedure at a time
    * @param proposer commits changes to the member table
    * @param transfer starts a leadership transfer to another voter; returns whether it started
-   * @param clusterId the cluster ID to assign for this table; empty while that must wait
+   * @param clusterId the cluster ID to assign to a table that has none
    * @param allowedVersion the version that this table may be given now
    */
   public MemberChangeDriver(
@@ -105,7 +105,7 @@ public final class MemberChangeDriver {
       LogConfiguration configuration,
       TermProposer proposer,
       BooleanSupplier transfer,
-      Function<MemberTable, OptionalLong> clusterId,
+      LongSupplier clusterId,
       Function<MemberTable, ClusterVersion> allowedVersion) {
     this.members = context.members();
     this.leadership = context.leadership();
@@ -125,7 +125,7 @@ public final class MemberChangeDriver {
     }
   }
 
-  /** Whether all members support a newer version than {@code table} has, and may switch to it. */
+  /** Whether {@code table} is to get a newer version now. An empty one always is. */
   public boolean mayRaiseVersion(MemberTable table) {
     return table.version().isBefore(allowedVersion.apply(table));
   }
@@ -159,32 +159,25 @@ public final class MemberChangeDriver {
     if (!view.isLeading()) {
       return;
     }
-    if (table.isEmpty()) {
-      bootstrap(table, members.founders(), view.term());
+    if (mayRaiseVersion(table)) {
+      // First, because a pending change may wait for a member that is down.
+      bootstrap(table, view.term());
     } else if (table.pending().isPresent()) {
       complete(table.pending().get(), view.term());
     } else {
       transfers = 0;
-      if (mayRaiseVersion(table)) {
-        bootstrap(table, table.members(), view.term());
-      }
     }
   }
 
-  /** Bootstraps the cluster, or raises the version of one whose members were all upgraded. */
-  private void bootstrap(MemberTable table, List<MemberEntry> founders, long term) throws Retry {
-    if (founders.isEmpty()) {
-      return;
+  /** Bootstraps the cluster, or raises its version. For old data, that is the whole migration. */
+  private void bootstrap(MemberTable table, long term) throws Retry {
+    List<MemberEntry> initial = table.isEmpty() ? members.founders() : table.members();
+    if (initial.stream().anyMatch(member -> member.address().isEmpty())) {
+      throw new Retry();
     }
-    OptionalLong id =
-        table.clusterId() == 0 ? clusterId.apply(table) : OptionalLong.of(table.clusterId());
-    if (id.isEmpty() || founders.stream().anyMatch(founder -> founder.address().isEmpty())) {
-      // For an existing cluster, retrying is only useful once an older member has been upgraded.
-      if (table.isEmpty()) {
-        throw new Retry();
-      }
-    } else if (table.isEmpty() || id.getAsLong() != 0) {
-      MemberChange change = new Bootstrap(founders, id.getAsLong(), allowedVersion.apply(table));
+    if (!initial.isEmpty()) {
+      MemberChange change =
+          new Bootstrap(initial, clusterId.getAsLong(), allowedVersion.apply(table));
       propose(new Command.BeginMemberChange(ChangeNumbers.ofLeader(), change), term);
     }
   }

@@ -10,12 +10,10 @@ import io.replistore.api.error.MemberExistsException;
 import io.replistore.api.error.MembershipChangeInProgressException;
 import io.replistore.api.error.QuorumAtRiskException;
 import io.replistore.api.error.StoreException;
-import io.replistore.api.error.UnavailableException;
 import io.replistore.core.internal.common.time.Deadline;
 import io.replistore.core.internal.common.value.Outcome;
 import io.replistore.core.internal.engine.request.ReadBarrier;
 import io.replistore.core.internal.store.command.Command;
-import io.replistore.core.internal.store.members.ClusterVersion.Feature;
 import io.replistore.core.internal.store.members.Incarnation;
 import io.replistore.core.internal.store.members.MemberChange;
 import io.replistore.core.internal.store.members.MemberChange.AddLearner;
@@ -209,15 +207,16 @@ public final class MembershipLeader {
   private MemberTable execute(Request request, LeaderTracker.View view, Deadline deadline)
       throws NotLeaderSignal {
     MemberTable table = members.table();
-    // The table is empty while this member is still bootstrapping the cluster.
-    if (!view.isLeading() || table.isEmpty()) {
+    // The cluster gets its ID when this member has bootstrapped or migrated it. Until then the
+    // table is empty, or in format 1, which cannot store most changes.
+    if (!view.isLeading() || table.clusterId() == 0) {
       throw new NotLeaderSignal();
     }
     long number = request.number();
     if (!table.isPending(number) && table.settled(number).isEmpty()) {
       Duration responseTimeout = responseTimeout(deadline);
       check(table, request.change(), responseTimeout);
-      MemberChange change = withIncarnation(table, request.change(), responseTimeout);
+      MemberChange change = withIncarnation(request.change(), responseTimeout);
       propose(new Command.BeginMemberChange(number, change), view.term(), deadline);
     }
     return awaitResult(request, deadline);
@@ -233,10 +232,7 @@ public final class MembershipLeader {
   /** Throws the reason if {@code change} cannot be begun now. */
   private void check(MemberTable table, MemberChange change, Duration responseTimeout) {
     table.check(change);
-    if (needsAutopilot(change) && !table.version().supports(Feature.AUTOPILOT)) {
-      throw new UnavailableException(
-          "some members may run an older release that does not support this change");
-    }
+
     switch (change) {
       case Promote _ -> {
         checkReady(change.member(), responseTimeout);
@@ -247,13 +243,6 @@ public final class MembershipLeader {
       case Demote _, Forget _, Remove _, Renew _ -> checkOtherVoters(change, responseTimeout);
       case Bootstrap _, AddLearner _, Hold _, Move _, Relocate _ -> {}
     }
-  }
-
-  private static boolean needsAutopilot(MemberChange change) {
-    return switch (change) {
-      case Demote _, Forget _, Hold _ -> true;
-      case Bootstrap _, AddLearner _, Promote _, Renew _, Remove _, Move _, Relocate _ -> false;
-    };
   }
 
   /**
@@ -303,9 +292,8 @@ public final class MembershipLeader {
   }
 
   /** Queries a new member's incarnation. A member that is not running yet is renewed later. */
-  private MemberChange withIncarnation(
-      MemberTable table, MemberChange change, Duration responseTimeout) {
-    if (!(change instanceof AddLearner add) || !table.version().supports(Feature.INCARNATIONS)) {
+  private MemberChange withIncarnation(MemberChange change, Duration responseTimeout) {
+    if (!(change instanceof AddLearner add)) {
       return change;
     }
     if (!isAt(add.id(), add.address(), responseTimeout)) {

@@ -5,7 +5,6 @@ import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.internal.Log;
 import io.replistore.core.internal.common.log.Slf4jLog;
-import io.replistore.core.internal.store.members.ClusterVersion.Feature;
 import io.replistore.core.internal.store.members.MemberEntry;
 import io.replistore.core.internal.store.members.MemberTable;
 import io.replistore.raft.RaftStoreConfig;
@@ -113,9 +112,7 @@ public final class ConfiguredPeers {
     missing.values().removeIf(String::isEmpty);
     // Two voters are less available than one, so wait for the third member.
     boolean hasEnough = table.members().size() >= Math.min(TOLERANT, config.peers().size());
-    return isGrowing && table.version().supports(Feature.AUTOPILOT)
-        ? new Growth(missing, hasEnough ? learners(table) : List.of())
-        : Growth.NONE;
+    return isGrowing ? new Growth(missing, hasEnough ? learners(table) : List.of()) : Growth.NONE;
   }
 
   /** To be called with each new table. */

@@ -1,8 +1,6 @@
 package io.replistore.raft.internal.control.membership.plan;
 
 import io.replistore.api.cluster.MemberId;
-import io.replistore.core.internal.store.members.ClusterVersion;
-import io.replistore.core.internal.store.members.ClusterVersion.Feature;
 import io.replistore.core.internal.store.members.Incarnation;
 import io.replistore.core.internal.store.members.MemberChange;
 import io.replistore.core.internal.store.members.MemberEntry;
@@ -81,12 +79,12 @@ final class MembershipPlanner {
 
   static List<Step> due(Situation now) {
     List<Step> due = new ArrayList<>();
-    ClusterVersion version = now.members().version();
+
     boolean isFree = now.members().pending().isEmpty();
-    if (isFree && version.supports(Feature.INCARNATIONS)) {
+    if (isFree) {
       now.members().members().forEach(member -> rejoin(now, member).ifPresent(due::add));
     }
-    if (!now.moved().isEmpty() && version.supports(Feature.ADDRESS_CHANGES)) {
+    if (!now.moved().isEmpty()) {
       due.add(
           new Step(
               Rule.RELOCATE,

@@ -4,7 +4,6 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.api.internal.Log;
 import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.threads.Tasks;
-import io.replistore.core.internal.store.members.ClusterVersion.Feature;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.io.jraft.PeerIds;
 import io.replistore.raft.internal.io.jraft.timer.RaftTimers;
@@ -123,8 +122,7 @@ final class Heartbeats implements RaftTimers.HeartbeatSender {
   private boolean maySkip(MemberId member, ThreadId replicator) {
     long silenceMillis = Utils.monotonicMs() - Replicator.getLastRpcSendTimestamp(replicator);
     return silenceMillis < learnerMillis(interval) - interval.toMillis()
-        && members.learners().contains(member)
-        && members.table().version().supports(Feature.RARE_LEARNER_HEARTBEATS);
+        && members.learners().contains(member);
   }
 
   /** A leader needs a thread in jraft's pool even when the OS has none left to give. */

@@ -26,7 +26,6 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -43,7 +42,7 @@ class MemberChangeDriverTest {
   @RegisterExtension final FakeProcedures procedures = new FakeProcedures(ticker);
   private final FakeConfiguration configuration = new FakeConfiguration();
   private final MemberTableHolder holder = new MemberTableHolder(MemberTable.EMPTY);
-  private ClusterVersion commonVersion = ClusterVersion.V0_2;
+  private ClusterVersion allowedVersion = ClusterVersion.V0_2;
   private int transfers;
   private boolean isOutOfMemory;
 
@@ -56,8 +55,8 @@ class MemberChangeDriverTest {
             configuration,
             this::commit,
             () -> ++transfers > 0,
-            table -> OptionalLong.of(7),
-            table -> commonVersion);
+            () -> 7,
+            table -> allowedVersion);
     Runnable _ = members.addListener(driver::wake);
     return driver;
   }
@@ -95,7 +94,7 @@ class MemberChangeDriverTest {
             .toList();
     holder.publish(
         MemberTable.EMPTY
-            .begin(1, new MemberChange.Bootstrap(founders))
+            .begin(1, new MemberChange.Bootstrap(founders, 7))
             .begin(2, new MemberChange.AddLearner(C, "h:3"))
             .settle(2, true));
     configuration.voters.addAll(Set.of(Incarnation.first(A), Incarnation.first(B)));
@@ -138,13 +137,29 @@ class MemberChangeDriverTest {
     wake(driver);
     assertThat(holder.table().version()).isEqualTo(ClusterVersion.V0_2);
 
-    commonVersion = ClusterVersion.V0_3;
+    allowedVersion = ClusterVersion.V0_3;
     wake(driver);
-    commonVersion = ClusterVersion.V0_2;
+    allowedVersion = ClusterVersion.V0_2;
     wake(driver);
 
     assertThat(holder.table().version()).isEqualTo(ClusterVersion.V0_3);
     assertThat(holder.table().clusterId()).isEqualTo(7);
+  }
+
+  @Test
+  void wake_oldDataWithAChangeThatCannotFinish_migratesFirst() {
+    MemberEntry a = new MemberEntry(A, "h:1", true);
+    holder.publish(MemberTable.EMPTY.begin(1, new MemberChange.Bootstrap(List.of(a))));
+    begin(new MemberChange.AddLearner(C, "h:3"));
+    configuration.results.add(Result.BUSY);
+    allowedVersion = ClusterVersion.CURRENT;
+    leadership.lead(1);
+
+    wake(driver());
+
+    assertThat(holder.table().version()).isEqualTo(ClusterVersion.CURRENT);
+    assertThat(holder.table().clusterId()).isEqualTo(7);
+    assertThat(holder.table().isPending(7)).isTrue();
   }
 
   @Test

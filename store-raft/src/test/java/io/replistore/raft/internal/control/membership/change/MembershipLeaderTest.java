@@ -95,7 +95,7 @@ class MembershipLeaderTest {
   private final MemberTableHolder holder =
       new MemberTableHolder(
           MemberTable.EMPTY
-              .begin(1, new MemberChange.Bootstrap(List.of(new MemberEntry(A, "h:1", true))))
+              .begin(1, new MemberChange.Bootstrap(List.of(new MemberEntry(A, "h:1", true)), 7))
               .begin(2, new MemberChange.AddLearner(B, "h:2"))
               .settle(2, true));
 
@@ -153,6 +153,18 @@ class MembershipLeaderTest {
         .failsWithin(Duration.ZERO)
         .withThrowableThat()
         .withCauseInstanceOf(NotLeaderSignal.class);
+  }
+
+  /** Format 1 would ignore the pause. */
+  @Test
+  void change_beforeTheMigrationFromFormat1_isRetried() {
+    publish(MemberTable.EMPTY.begin(1, new MemberChange.Bootstrap(holder.table().members())));
+
+    assertThat(run(leader.change(new MemberChange.Hold(A, true))))
+        .failsWithin(Duration.ZERO)
+        .withThrowableThat()
+        .withCauseInstanceOf(NotLeaderSignal.class);
+    assertThat(port.proposals).isEmpty();
   }
 
   @Test
@@ -292,7 +304,7 @@ class MembershipLeaderTest {
         Stream.of(voters)
             .map(name -> new MemberEntry(MemberId.of(name), name + ":1", true))
             .toList();
-    publish(MemberTable.EMPTY.begin(1, new MemberChange.Bootstrap(founders)));
+    publish(MemberTable.EMPTY.begin(1, new MemberChange.Bootstrap(founders, 7)));
   }
 
   private CompletableFuture<MemberTable> remove(String name) {
