@@ -8,8 +8,8 @@ public enum Alarm {
    * there is space again. The alarm clears automatically: with the compaction that frees enough
    * space, or with the first such request that a member with a larger quota accepts. It is part of
    * the replicated state, so all members that have applied the same entries report it. A member
-   * also raises it at the limit that {@link #TOO_MANY_LEASES} describes, while its disk is full
-   * except for a reserve, and while the store has filled a voter's disk.
+   * also raises it while its disk is full except for a reserve, and while the store has filled a
+   * voter's disk.
    */
   NO_SPACE(true),
   /**
@@ -71,10 +71,9 @@ public enum Alarm {
   DATA_SET_ASIDE(false),
 
   /**
-   * The leases that a leader holds on its heap would take a fifth of this member's heap. Until an
-   * upgrade from 0.4.0 is finalized, these are all leases and keys with a TTL. At four times as
-   * many, this member rejects new ones and also raises {@link #NO_SPACE}; sessions, deletes and
-   * other puts still work.
+   * The leases that a leader holds on its heap would take a fifth of this member's heap. These are
+   * the leases of sessions and those that are being renewed, and for a moment after a migration
+   * from 0.4.0 or earlier, all leases.
    */
   TOO_MANY_LEASES(false),
 

@@ -42,8 +42,7 @@ public interface MemberExtensions {
    * io.replistore.api.error.ConditionFailedException}. Reads and keep-alives are not affected. On
    * such a view, this method replaces the condition.
    *
-   * @return empty on a client, and until this member knows that all members run release 0.3.0 or
-   *     later
+   * @return empty on a client
    * @throws io.replistore.api.error.LimitExceededException if the condition is larger than 64 KiB
    */
   default Optional<AsyncStore> when(WriteCondition condition) {

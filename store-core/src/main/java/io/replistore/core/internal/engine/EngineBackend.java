@@ -30,7 +30,6 @@ import io.replistore.core.internal.frontend.StoreCalls;
 import io.replistore.core.internal.recipes.runtime.LocalRenewals;
 import io.replistore.core.internal.recipes.runtime.StoreIdentity;
 import io.replistore.core.internal.recipes.session.SessionJournal;
-import io.replistore.core.internal.store.members.ClusterVersion;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -65,10 +64,8 @@ final class EngineBackend implements Backend {
     this.reader = reader;
     this.authority = replication.leases();
     ReadBarrier barrier = replication.barrier();
-    requests =
-        new RequestProposer(state, dependencies.writes(), barrier, cluster::version, timeout);
-    ownRequests =
-        new RequestProposer(state, dependencies.ownWrites(), barrier, cluster::version, timeout);
+    requests = new RequestProposer(state, dependencies.writes(), barrier, timeout);
+    ownRequests = new RequestProposer(state, dependencies.ownWrites(), barrier, timeout);
     leases = new EngineLeases(state, reader, requests, authority, timeout);
     usage = new EngineUsage(state);
     identity = () -> cluster.history(state.members().table().clusterId());
@@ -247,11 +244,7 @@ final class EngineBackend implements Backend {
 
     @Override
     public Optional<AsyncStore> when(WriteCondition condition) {
-      RequestProposer conditional = requests.when(condition);
-      if (!cluster.version().supports(ClusterVersion.Feature.CONDITIONAL_WRITES)) {
-        return Optional.empty();
-      }
-      return Optional.of(through(conditional, id));
+      return Optional.of(through(requests.when(condition), id));
     }
 
     @Override

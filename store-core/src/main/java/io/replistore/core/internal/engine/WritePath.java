@@ -10,6 +10,7 @@ import io.replistore.core.internal.engine.request.Proposer;
 import io.replistore.core.internal.engine.request.ReadBarrier;
 import io.replistore.core.internal.engine.request.Replication;
 import io.replistore.core.internal.engine.state.LocalState;
+import io.replistore.core.internal.frontend.RequestValidator;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -52,7 +53,7 @@ public final class WritePath implements Proposer, AutoCloseable {
     // From the log outwards.
     Proposer writes = quota.writes();
     writes = new OverdueTouches(state, writes, barrier, replication.leases());
-    writes = new KeyTtls(state, writes, barrier, replication.cluster()::version);
+    writes = new KeyTtls(new RequestValidator(state.limits()), writes);
     first = writes;
   }
 

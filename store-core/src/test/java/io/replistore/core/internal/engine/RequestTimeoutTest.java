@@ -17,7 +17,6 @@ import io.replistore.core.internal.common.value.Outcome;
 import io.replistore.core.internal.engine.request.LocalReader;
 import io.replistore.core.internal.engine.request.RequestProposer;
 import io.replistore.core.internal.engine.state.LocalState;
-import io.replistore.core.internal.store.members.ClusterVersion;
 import io.replistore.core.internal.store.storage.memory.InMemoryStorage;
 import io.replistore.core.time.ManualTicker;
 import java.time.Duration;
@@ -94,8 +93,7 @@ class RequestTimeoutTest {
 
   private RequestProposer requests(
       CompletableFuture<Outcome> applied, CompletableFuture<Void> fresh) {
-    return new RequestProposer(
-        state, proposal -> applied, time -> fresh, () -> ClusterVersion.CURRENT, TIMEOUT);
+    return new RequestProposer(state, proposal -> applied, time -> fresh, TIMEOUT);
   }
 
   private static Outcome compactedBy(MemberId member) {

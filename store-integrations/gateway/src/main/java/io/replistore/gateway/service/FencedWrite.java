@@ -18,9 +18,9 @@ import java.util.concurrent.CompletableFuture;
  * of its leases, still are as the permit requires. If they are not, nothing is written, and the
  * request is authorized again and retried. The condition adds no revision and no round trip.
  *
- * <p>There can be no condition while older members remain, or in a view of {@code viewFor}, whose
- * keys need not include the users. The write is then authorized after a read barrier, so it misses
- * only an auth change that is committed while it is in flight.
+ * <p>There can be no condition on a client, or in a view of {@code viewFor}, whose keys need not
+ * include the users. The write is then authorized after a read barrier, so it misses only an auth
+ * change that is committed while it is in flight.
  */
 public final class FencedWrite<T> {
   private final AsyncStore store;

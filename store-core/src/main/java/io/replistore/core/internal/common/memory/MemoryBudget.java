@@ -16,7 +16,7 @@ public record MemoryBudget(long heapBytes, long cacheBytes, long rocksDbBytes, l
   /** The approximate heap size of an entry or an event, in addition to its keys and values. */
   public static final int ENTRY_OVERHEAD_BYTES = 200;
 
-  /** The heap that a tracked lease is counted with: what it needs after a rollback to 0.4.0. */
+  /** The heap that a tracked lease is counted with: what it needs in the worst case. */
   public static final int LEASE_BYTES = 300;
 
   private static final long HEAP = Runtime.getRuntime().maxMemory();
@@ -183,8 +183,9 @@ public record MemoryBudget(long heapBytes, long cacheBytes, long rocksDbBytes, l
   }
 
   /**
-   * The limit of the leases that a leader has no choice but to hold, as before format 5. It follows
-   * the heap and not the budget, so that it only rejects what would soon have exhausted the heap.
+   * The limit of the leases that a leader has no choice but to hold, such as those of sessions. It
+   * follows the heap and not the budget, so that it only reports what would soon have exhausted the
+   * heap.
    */
   public static long leaseBytes() {
     return Math.min(HEAP, UNLIMITED) / 5 * 4;

@@ -128,14 +128,18 @@ public final class BackupCreator {
     return Revision.of(state.store().revision());
   }
 
+  /** False for a standalone store, which never gets one. */
+  boolean awaitsClusterId() {
+    return cluster.history(state.members().table().clusterId()) == 0;
+  }
+
   /** The cluster ID in the format of backup headers. */
   Optional<String> clusterId() {
     return BackupHeaders.clusterId(state.members().table().clusterId());
   }
 
   private BackupHeader header(StateCopy copy, boolean withHistory) {
-    return BackupHeaders.of(
-        copy, cluster.version(), cluster.name(), state.self(), withHistory, now());
+    return BackupHeaders.of(copy, cluster.name(), state.self(), withHistory, now());
   }
 
   private BackupSummary write(

@@ -16,7 +16,6 @@ import io.replistore.core.internal.engine.state.ClusterState;
 import io.replistore.core.internal.store.backup.ArchiveFile;
 import io.replistore.core.internal.store.backup.BackupName;
 import io.replistore.core.internal.store.backup.CheckedFiles;
-import io.replistore.core.internal.store.members.ClusterVersion;
 import io.replistore.core.time.Ticker;
 import java.io.IOException;
 import java.time.Duration;
@@ -59,9 +58,7 @@ final class BackupJob implements ScheduledBackups {
   /** Lets the task that requested the check finish before the next one starts. */
   private static final Duration WAKE_DELAY = Duration.ofMillis(10);
 
-  /** A new cluster gets its ID within moments; one with members of release 0.1.0 gets none. */
-  private static final Duration ID_WAIT_MAX = Duration.ofSeconds(10);
-
+  /** A cluster gets its ID within moments of its first election. */
   private static final Duration ID_POLL_INTERVAL = Duration.ofMillis(100);
 
   private final BackupCreator creator;
@@ -89,7 +86,6 @@ final class BackupJob implements ScheduledBackups {
 
   private boolean hasCheckedAhead;
   private long checkDeadlineNanos;
-  private long idDeadlineNanos;
   private volatile Ticker.@Nullable Timer next;
   private volatile boolean isClosed;
 
@@ -196,7 +192,7 @@ final class BackupJob implements ScheduledBackups {
       if (!progress.isInCharge()) {
         becomeResponsible();
       }
-      if (cluster.version() == ClusterVersion.V0_1 && ticker.nanos() - idDeadlineNanos < 0) {
+      if (creator.awaitsClusterId()) {
         // A backup without the ID would look like one of another cluster, and block a restore.
         ticker.schedule(ID_POLL_INTERVAL, this::wake);
         return;
@@ -300,7 +296,7 @@ final class BackupJob implements ScheduledBackups {
     hasFailed = false;
     hasCheckedAhead = false;
     long now = ticker.nanos();
-    idDeadlineNanos = now + ID_WAIT_MAX.toNanos();
+
     progress = progress.inCharge(now, Optional.empty(), Duration.ZERO, schedule.every());
     List<ArchiveFile> files = ownFiles.list();
     changes.resumeAfter(files);

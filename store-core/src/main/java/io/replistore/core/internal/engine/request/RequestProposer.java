@@ -20,14 +20,12 @@ import io.replistore.core.internal.common.value.Outcome;
 import io.replistore.core.internal.engine.state.LocalState;
 import io.replistore.core.internal.frontend.RequestValidator;
 import io.replistore.core.internal.store.command.Command;
-import io.replistore.core.internal.store.members.ClusterVersion;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Validates the writes that applications request, and proposes them as commands. */
@@ -39,7 +37,6 @@ public final class RequestProposer {
   private final RequestValidator validator;
   private final Duration defaultTimeout;
   private final long quotaBytes;
-  private final Supplier<ClusterVersion> version;
 
   /**
    * Whether writes may exceed the quota by the reserve. Among lease grants, only the grants of
@@ -48,19 +45,9 @@ public final class RequestProposer {
   private final boolean isReserve;
 
   public RequestProposer(
-      LocalState state,
-      Proposer proposer,
-      ReadBarrier barrier,
-      Supplier<ClusterVersion> version,
-      Duration defaultTimeout) {
-    this(
-        state,
-        proposer,
-        barrier,
-        new RequestValidator(state.limits()),
-        defaultTimeout,
-        version,
-        false);
+      LocalState state, Proposer proposer, ReadBarrier barrier, Duration defaultTimeout) {
+
+    this(state, proposer, barrier, new RequestValidator(state.limits()), defaultTimeout, false);
   }
 
   private RequestProposer(
@@ -69,9 +56,8 @@ public final class RequestProposer {
       ReadBarrier barrier,
       RequestValidator validator,
       Duration defaultTimeout,
-      Supplier<ClusterVersion> version,
       boolean isReserve) {
-    this.version = version;
+
     this.isReserve = isReserve;
     this.quotaBytes = isReserve ? state.quota().withReserve() : state.quota().bytes();
     this.state = state;
@@ -91,7 +77,7 @@ public final class RequestProposer {
           return proposer.propose(proposal);
         };
     return new RequestProposer(
-        state, keepingAlarm, barrier, validator.withReserve(), defaultTimeout, version, true);
+        state, keepingAlarm, barrier, validator.withReserve(), defaultTimeout, true);
   }
 
   /** A proposer whose writes are applied only if {@code condition} holds. */
@@ -101,8 +87,7 @@ public final class RequestProposer {
         proposal ->
             proposer.propose(
                 proposal.withCommand(new Command.Conditional(condition, proposal.command())));
-    return new RequestProposer(
-        state, conditional, barrier, beside, defaultTimeout, version, isReserve);
+    return new RequestProposer(state, conditional, barrier, beside, defaultTimeout, isReserve);
   }
 
   /**
@@ -118,7 +103,6 @@ public final class RequestProposer {
         barrier,
         validator,
         defaultTimeout,
-        version,
         isReserve);
   }
 
@@ -192,13 +176,10 @@ public final class RequestProposer {
   public CompletableFuture<Outcome> grant(LeaseId id, Duration ttl, Duration timeout) {
     RequestValidator.checkLeaseId(id);
     long ttlMillis = validator.leaseTtlMillis(ttl);
-    boolean hasClock = version.get().supports(ClusterVersion.Feature.LEASE_CLOCK);
-    if (!hasClock && !isReserve && !state.leaseMemory().admits(ttlMillis)) {
-      return CompletableFuture.failedFuture(state.leaseMemory().rejection());
-    }
+
     return propose(
         Operation.LEASE_GRANT,
-        new Command.LeaseGrant(id, ttlMillis, quotaBytes, isReserve && hasClock),
+        new Command.LeaseGrant(id, ttlMillis, quotaBytes, isReserve),
         Optional.of(timeout));
   }
 

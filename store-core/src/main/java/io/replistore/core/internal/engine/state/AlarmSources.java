@@ -7,8 +7,6 @@ import io.replistore.core.internal.common.health.CertificateMonitor;
 import io.replistore.core.internal.common.health.DataCheck;
 import io.replistore.core.internal.frontend.RecipeHealth;
 import io.replistore.core.internal.store.codec.StoreMeta;
-import io.replistore.core.internal.store.members.ClusterVersion.Feature;
-import io.replistore.core.internal.store.members.MemberTable;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Map;
@@ -80,7 +78,7 @@ public final class AlarmSources {
     return host.dataCheck();
   }
 
-  Set<Alarm> raised(StoreMeta meta, MemberTable table) {
+  Set<Alarm> raised(StoreMeta meta) {
     Set<Alarm> alarms = EnumSet.noneOf(Alarm.class);
     alarms.addAll(certificates.alarms());
     alarms.addAll(host.alarms().keySet());
@@ -95,7 +93,7 @@ public final class AlarmSources {
     if (leases.isLow()) {
       alarms.add(Alarm.TOO_MANY_LEASES);
     }
-    if (quota.update(meta) || (leases.isFull() && !table.version().supports(Feature.LEASE_CLOCK))) {
+    if (quota.update(meta)) {
       alarms.add(Alarm.NO_SPACE);
     }
     conditions.forEach((alarm, condition) -> {
@@ -103,9 +101,7 @@ public final class AlarmSources {
         alarms.add(alarm);
       }
     });
-    if (!table.isEmpty() && !table.version().supports(Feature.BACKUP_ALARM)) {
-      alarms.remove(Alarm.NO_BACKUP);
-    }
+
     return alarms;
   }
 }

@@ -5,7 +5,6 @@ import io.replistore.api.cluster.AutopilotStatus;
 import io.replistore.api.cluster.Cluster;
 import io.replistore.api.cluster.Role;
 import io.replistore.api.internal.ClusterExtensions;
-import io.replistore.core.internal.store.members.ClusterVersion;
 import java.util.Optional;
 
 /**
@@ -15,11 +14,6 @@ public interface ClusterState extends Cluster, ClusterExtensions {
   Role role();
 
   Term term();
-
-  /** The release that all members are known to run. A store without peers runs this release. */
-  default ClusterVersion version() {
-    return ClusterVersion.CURRENT;
-  }
 
   /** Identifies the log, given the member table's cluster ID; 0 while the ID is unknown. */
   default long history(long clusterId) {

@@ -327,7 +327,7 @@ public final class LocalState implements AutoCloseable {
   }
 
   public Set<Alarm> alarms(StoreMeta meta) {
-    return alarmSources.raised(meta, members().table());
+    return alarmSources.raised(meta);
   }
 
   /** Where background work reports its progress. */

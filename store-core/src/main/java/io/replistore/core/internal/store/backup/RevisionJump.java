@@ -128,7 +128,7 @@ public final class RevisionJump {
   private static void renewScheduled(OrderedStorage storage, StorageSnapshot snapshot, long index) {
     Clock clock = StoredLeases.clock(snapshot);
     if (clock == null) {
-      return; // Adding one would prevent a rollback to 0.4.0.
+      return;
     }
     rewriteLeases(
         storage,
@@ -169,10 +169,9 @@ public final class RevisionJump {
 
   /**
    * The lease with its full TTL. The index distinguishes it from leases with the same ID that later
-   * entries grant. A tracked lease no longer ends with its key, because the new cluster may start
-   * in a format without such leases.
+   * entries grant.
    */
   private static LeaseCodec.Entry renewed(LeaseCodec.Entry old, long index) {
-    return new LeaseCodec.Entry(old.ttlMillis(), 0, index, old.isScheduled() && old.isOfKey());
+    return new LeaseCodec.Entry(old.ttlMillis(), 0, index, old.isOfKey());
   }
 }

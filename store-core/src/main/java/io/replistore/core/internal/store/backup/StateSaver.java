@@ -51,9 +51,7 @@ public record StateSaver(String cluster, MemberId member) {
 
   private BackupSummary write(StateCopy state, OutputStream out, BackupOptions options, Instant now)
       throws IOException {
-    BackupHeader header =
-        BackupHeaders.of(
-            state, state.members().version(), cluster, member, options.withHistory(), now);
+    BackupHeader header = BackupHeaders.of(state, cluster, member, options.withHistory(), now);
     long readableFrom = header.compactRevision().map(Revision::value).orElse(-1L);
     return BackupWriter.write(
         FileHeader.of(header),

@@ -200,7 +200,7 @@ public final class LeaseTable {
       writer.deleteLeaseUnlisted(id, lease);
       unlistedScheduled++;
     } else {
-      // Not in a part, which 0.4.0 could not roll back.
+      // Not in a part, because only scheduled leases have undo records.
       unlistedTracked.add(id.value());
     }
     return true;

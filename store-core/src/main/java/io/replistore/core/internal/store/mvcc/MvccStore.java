@@ -8,9 +8,7 @@ import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.internal.store.codec.IndexEntry;
-import io.replistore.core.internal.store.codec.MembersCodec;
 import io.replistore.core.internal.store.codec.StoreMeta;
-import io.replistore.core.internal.store.members.ClusterVersion.Feature;
 import io.replistore.core.internal.store.mvcc.cache.ReadCache;
 import io.replistore.core.internal.store.mvcc.cache.WriteCache;
 import io.replistore.core.internal.store.storage.OrderedStorage;
@@ -268,13 +266,6 @@ public final class MvccStore implements AutoCloseable {
   /** How many bytes of a batch are written at once. */
   long partBytesMax() {
     return partBytesMax;
-  }
-
-  /** Whether every release that can open this directory rolls back an incomplete batch. */
-  boolean mayWriteParts() {
-    byte[] members = storage.get(Table.META, MembersCodec.key());
-    return members == null
-        || MembersCodec.decode(members).version().supports(Feature.BATCHES_IN_PARTS);
   }
 
   /**

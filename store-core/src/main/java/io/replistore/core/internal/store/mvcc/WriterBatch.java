@@ -55,9 +55,6 @@ final class WriterBatch implements AutoCloseable {
   private boolean hasParts;
   private boolean hasUndoRecords;
 
-  /** Whether the batch must be written whole, regardless of its size. */
-  private boolean isWhole;
-
   /**
    * An empty batch.
    *
@@ -205,12 +202,9 @@ final class WriterBatch implements AutoCloseable {
   /** Ends the change of one key. A new part may start here. */
   private void endChange() {
     countStep();
-    if (partBytes >= store.partBytesMax() && !isWhole) {
+    if (partBytes >= store.partBytesMax()) {
       if (!hasParts) {
-        isWhole = !store.mayWriteParts();
-        if (isWhole) {
-          return;
-        }
+
         store.beginParts();
         hasParts = true;
       }

@@ -14,7 +14,6 @@ import io.replistore.core.internal.engine.state.ClusterState;
 import io.replistore.core.internal.engine.state.LocalState;
 import io.replistore.core.internal.engine.state.StandaloneHost;
 import io.replistore.core.internal.recipes.Proxies;
-import io.replistore.core.internal.store.members.ClusterVersion;
 import io.replistore.core.internal.store.storage.memory.InMemoryStorage;
 import io.replistore.core.time.ManualTicker;
 import java.io.IOException;
@@ -67,8 +66,7 @@ class BackupCheckWaitTest {
   }
 
   private BackupJob schedule(BackupFolder folder) {
-    Map<String, Object> values =
-        Map.of("name", "orders", "term", new Term(1), "version", ClusterVersion.CURRENT);
+    Map<String, Object> values = Map.of("name", "orders", "term", new Term(1), "history", 1L);
 
     ClusterState leader =
         Proxies.of(

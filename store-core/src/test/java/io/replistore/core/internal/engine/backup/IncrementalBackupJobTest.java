@@ -19,7 +19,6 @@ import io.replistore.core.internal.engine.state.LocalState;
 import io.replistore.core.internal.recipes.Proxies;
 import io.replistore.core.internal.store.apply.LogEntry;
 import io.replistore.core.internal.store.command.Command;
-import io.replistore.core.internal.store.members.ClusterVersion;
 import io.replistore.core.internal.store.members.MemberChange;
 import io.replistore.core.internal.store.members.MemberEntry;
 import io.replistore.core.internal.store.storage.memory.InMemoryStorage;
@@ -49,15 +48,7 @@ class IncrementalBackupJobTest {
 
   private void schedule(BackupFolder folder) {
     Map<String, Object> values =
-        Map.of(
-            "role",
-            Role.LEADER,
-            "name",
-            "orders",
-            "term",
-            new Term(1),
-            "version",
-            ClusterVersion.CURRENT);
+        Map.of("role", Role.LEADER, "name", "orders", "term", new Term(1), "history", 1L);
     ClusterState leader =
         Proxies.of(ClusterState.class, null, (method, args) -> values.get(method.getName()));
     LocalReader reader =

@@ -18,14 +18,11 @@ import io.replistore.core.InMemoryStore;
 import io.replistore.core.internal.frontend.Touches;
 import io.replistore.core.internal.store.backup.format.BackedUpLease;
 import io.replistore.core.internal.store.backup.format.BackupContents;
-import io.replistore.core.internal.store.backup.format.BackupHeaders;
 import io.replistore.core.internal.store.backup.format.BackupReader;
 import io.replistore.core.internal.store.backup.format.BackupSource;
 import io.replistore.core.internal.store.backup.format.BackupWriter;
 import io.replistore.core.internal.store.backup.format.FileHeader;
 import io.replistore.core.internal.store.backup.format.KeyVersion;
-import io.replistore.core.internal.store.members.ClusterVersion;
-import io.replistore.core.internal.store.mvcc.StateCopy;
 import io.replistore.core.internal.store.mvcc.StoredLeases;
 import io.replistore.core.internal.store.storage.StorageSnapshot;
 import io.replistore.core.internal.store.storage.memory.InMemoryStorage;
@@ -38,6 +35,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -197,11 +195,18 @@ class RestoredLeasesTest {
   void restore_format1LacksLeases_schedulesThemForAnHourAndCountsTheirKeys() throws IOException {
     Path file = directory.resolve("old");
     long[] leases = {3, 3, 5, -1};
-    try (StateCopy state = StateCopy.of(new InMemoryStorage());
-        OutputStream out = Files.newOutputStream(file)) {
+    try (OutputStream out = Files.newOutputStream(file)) {
       BackupHeader header =
-          BackupHeaders.of(state, ClusterVersion.V0_4, "c", MemberId.of("m"), true, Instant.EPOCH);
-      assertThat(header.format()).isOne();
+          new BackupHeader(
+              1,
+              "c",
+              Optional.empty(),
+              MemberId.of("m"),
+              Revision.of(1),
+              Optional.empty(),
+              0,
+              Instant.EPOCH,
+              "0.4.0");
       BackupWriter.writeReproducibly(
           FileHeader.of(header),
           blocks -> {

@@ -13,7 +13,6 @@ import io.replistore.core.internal.store.backup.format.BackupHeaders;
 import io.replistore.core.internal.store.backup.format.BackupWriter;
 import io.replistore.core.internal.store.backup.format.FileHeader;
 import io.replistore.core.internal.store.backup.format.KeyVersion;
-import io.replistore.core.internal.store.members.ClusterVersion;
 import io.replistore.core.internal.store.mvcc.StateCopy;
 import io.replistore.core.internal.store.mvcc.StepCounter;
 import io.replistore.core.internal.store.storage.StorageSnapshot;
@@ -49,9 +48,7 @@ class StoredVersionsTest {
       StepCounter steps = new StepCounter();
       StateCopy copy = StateCopy.of(steps.counting(storage));
       FileHeader fileHeader =
-          FileHeader.of(
-              BackupHeaders.of(
-                  copy, ClusterVersion.CURRENT, "c", MemberId.of("m"), true, Instant.EPOCH));
+          FileHeader.of(BackupHeaders.of(copy, "c", MemberId.of("m"), true, Instant.EPOCH));
       Runnable check =
           () -> {
             throw new IllegalStateException("it must end");

@@ -24,7 +24,6 @@ import io.replistore.core.internal.common.time.Deadline;
 import io.replistore.core.internal.common.util.Futures;
 import io.replistore.core.internal.engine.state.ClusterState;
 import io.replistore.core.internal.engine.state.LocalAttributes;
-import io.replistore.core.internal.store.members.ClusterVersion;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.common.context.LeaderTracker;
 import io.replistore.raft.internal.common.context.Members;
@@ -127,11 +126,6 @@ public final class ClusterView implements ClusterState {
   @Override
   public Optional<MemberId> leader() {
     return Optional.ofNullable(leadership().view().leader());
-  }
-
-  @Override
-  public ClusterVersion version() {
-    return table().table().version();
   }
 
   @Override

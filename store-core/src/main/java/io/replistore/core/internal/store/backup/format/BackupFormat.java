@@ -5,7 +5,7 @@ final class BackupFormat {
   /** The newest version that this release reads and writes. */
   static final int VERSION = 2;
 
-  /** The version without TTLs in key versions, which releases up to 0.4.0 read. */
+  /** The version without TTLs in key versions, as in old backups and in files merged from them. */
   static final int VERSION_WITHOUT_TTLS = 1;
 
   /** The size at which a block is written. A single large entry can exceed it. */

@@ -4,9 +4,7 @@ import io.replistore.api.Revision;
 import io.replistore.api.backup.BackupHeader;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.core.internal.store.codec.StoreMeta;
-import io.replistore.core.internal.store.members.ClusterVersion;
 import io.replistore.core.internal.store.mvcc.StateCopy;
-import io.replistore.core.internal.store.mvcc.StoredLeases;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -20,16 +18,12 @@ public final class BackupHeaders {
 
   /** The header of a backup of {@code state} taken by {@code member}. */
   public static BackupHeader of(
-      StateCopy state,
-      ClusterVersion version,
-      String cluster,
-      MemberId member,
-      boolean withHistory,
-      Instant now) {
+      StateCopy state, String cluster, MemberId member, boolean withHistory, Instant now) {
+
     StoreMeta meta = state.meta();
     Revision revision = Revision.of(meta.revision());
     return new BackupHeader(
-        formatFor(state, version),
+        BackupFormat.VERSION,
         cluster,
         clusterId(state.members().clusterId()),
         member,
@@ -38,14 +32,6 @@ public final class BackupHeaders {
         meta.size().latestBytes(),
         now,
         RELEASE);
-  }
-
-  /** While a store can be rolled back to 0.4.0, that release must be able to read its backups. */
-  private static int formatFor(StateCopy state, ClusterVersion version) {
-    boolean hasClock =
-        version.supports(ClusterVersion.Feature.LEASE_CLOCK)
-            || StoredLeases.clock(state.snapshot()) != null;
-    return hasClock ? BackupFormat.VERSION : BackupFormat.VERSION_WITHOUT_TTLS;
   }
 
   /** Formats a cluster ID for a backup header; 0 means none. */
