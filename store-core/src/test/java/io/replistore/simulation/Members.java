@@ -36,7 +36,6 @@ final class Members implements Group {
   private int snapshotCount;
   private long term;
   private long acknowledgedIndex;
-  private boolean hasClock;
   private @Nullable Replica leader;
   private Duration now = Duration.ZERO;
 
@@ -195,23 +194,11 @@ final class Members implements Group {
     }
   }
 
-  /** The cluster switches to format 5, so its leaders run the replicated clock from now on. */
-  void startClock() {
-    note("the clock starts");
-    hasClock = true;
-    if (leader != null && leader.promotedTerm() == term) {
-      leader.startClock();
-      coverage.count("clock started within a term");
-    }
-  }
-
   /** A member has reached the first entry of a term. */
   private void learnOfTerm(Replica replica, long begun) {
     if (replica == leader && begun == term) {
       replica.promote(term);
-      if (hasClock) {
-        replica.startClock();
-      }
+
       coverage.count("promoted");
       invariants.checkPromoted(replica);
       leaseTimes.checkPromoted(replica);

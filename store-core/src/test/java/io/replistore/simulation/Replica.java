@@ -245,11 +245,8 @@ final class Replica {
     lessor.promote(
         action -> LessorListener.forEachTracked(state, action),
         EXTENSION,
+        LessorListener.clockOf(state, term, Lessor.COMMIT_WAIT_MAX),
         new TermProposals(this, group, term));
-  }
-
-  void startClock() {
-    lessor.startClock(promotedTerm, LessorListener.schedule(state), Lessor.COMMIT_WAIT_MAX);
   }
 
   /** The remaining TTL that it reports as the leader. */

@@ -116,13 +116,10 @@ final class Simulation {
 
   /** Runs {@code count} steps, then lets all members recover and checks that they converge. */
   void run(int count) {
-    // One run in five stays in format 4.
-    int clockStart = random.nextInt(5) == 0 ? count : random.nextInt(count / 2);
+
     try {
       for (int i = 0; i < count; i++) {
-        if (i == clockStart) {
-          members.startClock();
-        }
+
         anyStep().run();
         members.throwIfFailed();
         watches.forEach(SimulatedWatch::throwIfFailed);

@@ -56,7 +56,6 @@ class SimulationTest {
                   "lease unscheduled",
                   "lease rescheduled",
                   "clock caught up",
-                  "clock started within a term",
                   "lease checkpoint",
                   "lease checkpoint taken back",
                   "events signalled",

@@ -110,8 +110,10 @@ final class SharedLog implements AutoCloseable {
   }
 
   private void promote(Duration extension, Duration pause) {
-    lessor.promote(action -> LessorListener.forEachTracked(leader.state(), action), extension);
-    lessor.startClock(term.get(), LessorListener.schedule(leader.state()), pause);
+    lessor.promote(
+        action -> LessorListener.forEachTracked(leader.state(), action),
+        extension,
+        LessorListener.clockOf(leader.state(), term.get(), pause));
   }
 
   private void runAndSettle(Runnable task) {

@@ -68,7 +68,7 @@ class LeaseVisibilityTest {
 
   @BeforeEach
   void grantWithKey() {
-    lessor.promote(none -> {}, Duration.ZERO);
+    lessor.promote(none -> {}, Duration.ZERO, LessorListener.clockOf(state, 1, Duration.ZERO));
     apply(new Command.LeaseGrant(LEASE, 10_000, 0));
     apply(new Command.Put(new Op.Put(KEY, KEY, PutOptions.DEFAULT.lease(LEASE)), 0));
   }

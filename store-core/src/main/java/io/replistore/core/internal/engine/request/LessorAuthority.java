@@ -43,8 +43,8 @@ public record LessorAuthority(LocalState state, Lessor lessor, Supplier<Term> te
         mayHaveEnded
             ? tracked.thenApplyAsync(ttlMillis -> stored(id), reader)
             : tracked.thenApply(ttlMillis -> lease(revision, id, ttlMillis));
-    return renewal.exceptionallyCompose(failure ->
-        isNotTracked(failure) && state.leases().hasClock() ? renewScheduled(id) : renewal);
+    return renewal.exceptionallyCompose(
+        failure -> isNotTracked(failure) ? renewScheduled(id) : renewal);
   }
 
   /** Reads the lease first, so that renewing one that does not exist writes nothing. */

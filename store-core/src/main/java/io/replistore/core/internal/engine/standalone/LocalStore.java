@@ -94,8 +94,10 @@ public final class LocalStore {
       // meanwhile are rejected immediately instead of blocking.
       closer.add(log::stop);
       closer.add(lessor::close);
-      lessor.promote(action -> LessorListener.forEachTracked(state, action), Duration.ZERO);
-      lessor.startClock(LocalLog.TERM, LessorListener.schedule(state), Duration.ZERO);
+      lessor.promote(
+          action -> LessorListener.forEachTracked(state, action),
+          Duration.ZERO,
+          LessorListener.clockOf(state, LocalLog.TERM, Duration.ZERO));
       Replication replication = newReplication();
       long heapBytes = storage instanceof InMemoryStorage ? MemoryBudget.inMemoryBytes() : 0;
       WritePath writes =

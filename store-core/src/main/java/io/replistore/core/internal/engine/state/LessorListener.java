@@ -4,11 +4,13 @@ import io.replistore.api.lease.LeaseId;
 import io.replistore.core.internal.store.apply.LeaseListener;
 import io.replistore.core.internal.store.codec.ScheduleCodec;
 import io.replistore.core.internal.store.command.Command.GrantedLease;
+import io.replistore.core.internal.store.lease.ClockStart;
 import io.replistore.core.internal.store.lease.LeaseState;
 import io.replistore.core.internal.store.lease.Lessor;
 import io.replistore.core.internal.store.lease.Schedule;
 import io.replistore.core.internal.store.mvcc.ReadView;
 import io.replistore.core.internal.store.mvcc.StoredLeases;
+import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 
@@ -28,9 +30,9 @@ public record LessorListener(Lessor lessor) implements LeaseListener {
     }
   }
 
-  /** The clock of {@code state}, as {@link Lessor#startClock} needs. */
-  public static Schedule schedule(LocalState state) {
-    return schedule(state.leases().clock());
+  /** Continues the clock of {@code state}, as {@link Lessor#promote} needs. */
+  public static ClockStart clockOf(LocalState state, long term, Duration pause) {
+    return new ClockStart(term, schedule(state.leases().clock()), pause);
   }
 
   private static Schedule schedule(ScheduleCodec.Clock clock) {

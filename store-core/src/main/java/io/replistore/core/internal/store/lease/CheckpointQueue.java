@@ -45,12 +45,8 @@ final class CheckpointQueue {
     }
   }
 
-  /**
-   * The next checkpoint to propose, resets first; null if none is needed or one is in flight.
-   *
-   * @param schedules whether a checkpoint moves its leases to the replicated clock
-   */
-  @Nullable Checkpoint next(long nowNanos, boolean schedules) {
+  /** The next checkpoint to propose, resets first; null if none is needed or one is in flight. */
+  @Nullable Checkpoint next(long nowNanos) {
     if (isInFlight) {
       return null;
     }
@@ -59,7 +55,7 @@ final class CheckpointQueue {
       checkpoint.addReset(resets.remove().entry());
     }
     while (checkpoint.size() < entriesMax && !due.isEmpty()) {
-      checkpoint.addDue(due.remove(), nowNanos, schedules);
+      checkpoint.addDue(due.remove(), nowNanos);
     }
     isInFlight = checkpoint.size() > 0;
     return isInFlight ? checkpoint : null;
@@ -91,21 +87,16 @@ final class CheckpointQueue {
       }
     }
 
-    private void addDue(LeaseEntry entry, long nowNanos, boolean schedules) {
+    private void addDue(LeaseEntry entry, long nowNanos) {
       // Skip leases that were renewed in the meantime, or that are being reset.
       boolean wanted = entry.checkpointDue && !entry.resetPending && !entry.ended;
       entry.checkpointDue = false;
-      // The next leader extends a tracked lease again, but not a scheduled one.
-      long remainingMillis =
-          schedules ? entry.remainingMillis(nowNanos) : entry.ownRemainingMillis(nowNanos);
-      if (wanted && !entry.isOver(nowNanos) && (schedules || remainingMillis < entry.ttlMillis)) {
+      if (wanted && !entry.isOver(nowNanos)) {
         // Set this now and not when it is applied, because it may be applied without this member
         // learning of it.
         entry.shortened = true;
-        entries.add(new Remaining(entry.lease, remainingMillis));
-        if (schedules) {
-          scheduled.add(entry);
-        }
+        entries.add(new Remaining(entry.lease, entry.remainingMillis(nowNanos)));
+        scheduled.add(entry);
       }
     }
 

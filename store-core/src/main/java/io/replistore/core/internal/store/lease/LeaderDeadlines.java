@@ -14,7 +14,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -45,19 +44,22 @@ final class LeaderDeadlines {
   private final ExpiryQueue expiries;
   private final CheckpointQueue checkpoints;
   private final RenewalQueue renewals;
-
-  /** Null while the cluster has no replicated clock. */
-  private @Nullable TickPlanner ticks;
+  private final TickPlanner ticks;
 
   // The newest time that was observed, which must not go back if two threads read the clock in one
   // order and get here in the other.
   private long nowNanos;
 
   LeaderDeadlines(
-      LessorOptions options, LeaseProposals proposals, Duration extension, long nowNanos) {
+      LessorOptions options,
+      LeaseProposals proposals,
+      TickPlanner ticks,
+      Duration extension,
+      long nowNanos) {
     this.extensionNanos = Nanos.of(extension);
     this.options = options;
     this.proposals = proposals;
+    this.ticks = ticks;
     this.nowNanos = nowNanos;
     tickNanos = Nanos.of(options.tick());
     wheel = new TimerWheel(nowNanos / tickNanos);
@@ -77,33 +79,18 @@ final class LeaderDeadlines {
 
   /** Starts tracking an existing lease, with its remaining TTL plus the extension. */
   void inherit(LeaseState state) {
-    // Checkpoint soon, so that even a short leadership counts against the TTL.
+    // A checkpoint soon moves it to the clock, so that even a short leadership counts against the
+    // TTL. That also migrates the leases of formats 1 to 4.
     add(entry(state), 0);
   }
 
-  /** Starts using the replicated clock. The leases that were granted earlier move there soon. */
-  void startTicks(ReplicatedClock clock, Schedule schedule) {
-    if (ticks == null) {
-      ticks = new TickPlanner(options, clock, schedule);
-      for (LeaseEntry entry : leases.values()) {
-        if (!entry.isOver(nowNanos)) {
-          planCheckpoint(entry, 0);
-          schedule(entry);
-        }
-      }
-    }
-  }
-
-  /** The planner of the ticks; empty while the cluster has no replicated clock. */
-  Optional<TickPlanner> ticks() {
-    return Optional.ofNullable(ticks);
+  TickPlanner ticks() {
+    return ticks;
   }
 
   /** See {@link Lessor#onScheduled}. */
   void scheduled(long startNanos, long ttlMillis, int count) {
-    if (ticks != null) {
-      ticks.onScheduled(startNanos, ttlMillis, count, waitingNanos());
-    }
+    ticks.onScheduled(startNanos, ttlMillis, count, waitingNanos());
   }
 
   /** See {@link Lessor#onUnscheduled}. */
@@ -129,7 +116,7 @@ final class LeaderDeadlines {
     long endNanos = Nanos.plus(nowNanos, Nanos.ofMillis(lengthMillis));
     LeaseEntry entry =
         new LeaseEntry(state.lease(), state.ttlMillis(), Nanos.plus(endNanos, extensionNanos));
-    entry.putOffNanos = extensionNanos;
+
     entry.shortened = shortened;
     entry.inherited = true;
     return entry;
@@ -174,7 +161,7 @@ final class LeaderDeadlines {
     LeaseEntry entry = leases.get(id);
     if (entry != null && remainingMillis > 0) {
       entry.shortened = true;
-      entry.isOnClock = ticks != null;
+      entry.isOnClock = true;
     }
   }
 
@@ -228,7 +215,7 @@ final class LeaderDeadlines {
         return 0;
       }
     }
-    return ticks == null ? TimerWheel.NEVER : ticks.firstExpiryNanos();
+    return ticks.firstExpiryNanos();
   }
 
   /** See {@link Lessor#remainingMillis}. */
@@ -246,7 +233,7 @@ final class LeaderDeadlines {
 
   /** When the next expiry or tick is proposed, apart from those of the tracked leases. */
   long proposalsDueNanos() {
-    return Math.min(expiries.wakeNanos(), ticks == null ? TimerWheel.NEVER : ticks.wakeNanos());
+    return Math.min(expiries.wakeNanos(), ticks.wakeNanos());
   }
 
   /** Handles everything that is due. Returns the actions that complete waiting renewals. */
@@ -274,8 +261,7 @@ final class LeaderDeadlines {
     }
     if (entry.checkpointNanos <= nowNanos) {
       checkpoints.addDue(entry);
-      // The next checkpoint follows after twice the time, so at most half of the elapsed time is
-      // not recorded.
+      // In case this checkpoint fails, another follows after twice the time.
       planCheckpoint(entry, nowNanos - entry.quietSinceNanos);
     }
     schedule(entry);
@@ -283,14 +269,14 @@ final class LeaderDeadlines {
 
   /** The next proposal; null if there is none or too many are in flight. */
   @Nullable LeaseProposal nextProposal() {
-    LeaseProposal next = checkpoints.next(nowNanos, ticks != null);
+    LeaseProposal next = checkpoints.next(nowNanos);
     if (next == null) {
       next = renewals.next(leases.size() < options.trackedMax(), this::dueNanos);
     }
     if (next == null) {
       next = expiries.next(nowNanos);
     }
-    if (next == null && ticks != null) {
+    if (next == null) {
       next = ticks.next(nowNanos, waitingNanos());
     }
     if (next != null) {
@@ -300,7 +286,7 @@ final class LeaderDeadlines {
   }
 
   private long dueNanos() {
-    return ticks == null ? 0 : ticks.dueNanos(nowNanos, waitingNanos());
+    return ticks.dueNanos(nowNanos, waitingNanos());
   }
 
   private long waitingNanos() {
@@ -326,7 +312,7 @@ final class LeaderDeadlines {
       proposeAgain(expiry.entries);
     } else if (proposal.command() instanceof Command.LeaseRenew) {
       return renewals.settle(failure);
-    } else if (ticks != null) {
+    } else {
       ticks.settle(nowNanos, failure == null);
     }
     return List.of();

@@ -21,9 +21,6 @@ final class LeaseEntry extends TimerWheel.Node {
   /** When it expires. */
   long deadlineNanos;
 
-  /** The part of the remaining time that a leader change added on top of the TTL. */
-  long putOffNanos;
-
   /** Whether its deadline was set by a leader change, and no renewal has moved it since. */
   boolean inherited;
 
@@ -68,7 +65,7 @@ final class LeaseEntry extends TimerWheel.Node {
   /** Restarts the full TTL from now. */
   void refresh(long nowNanos) {
     deadlineNanos = Nanos.plus(nowNanos, Nanos.ofMillis(ttlMillis));
-    putOffNanos = 0;
+
     inherited = false;
     checkpointDue = false;
   }
@@ -76,14 +73,6 @@ final class LeaseEntry extends TimerWheel.Node {
   /** The remaining time, rounded up, so that it is only zero if the lease has expired. */
   long remainingMillis(long nowNanos) {
     return isOver(nowNanos) ? 0 : 1 + (deadlineNanos - nowNanos - 1) / 1_000_000;
-  }
-
-  /**
-   * The remaining TTL without the leader-change extension. At least 1 ms, because zero means the
-   * full TTL in the table.
-   */
-  long ownRemainingMillis(long nowNanos) {
-    return Math.max(1, remainingMillis(Nanos.plus(nowNanos, putOffNanos)));
   }
 
   /** When the wheel has to wake it next, if it is not renewed. */

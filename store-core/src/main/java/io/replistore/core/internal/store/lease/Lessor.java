@@ -18,11 +18,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks lease deadlines while this member is the leader, and proposes their expiry. Once the
- * cluster has a {@linkplain #startClock replicated clock}, the lessor tracks only the leases that
- * are being renewed, and proposes ticks for all others. Expiry is never proposed before the
- * deadline, and normally at most {@link LessorOptions#tick} after the deadline, unless very many
- * leases expire at once. The lease ends when the proposal is applied.
+ * Tracks lease deadlines while this member is the leader, and proposes their expiry. The lessor
+ * tracks only the leases that are being renewed, and proposes ticks of the replicated clock for all
+ * others. Expiry is never proposed before the deadline, and normally at most {@link
+ * LessorOptions#tick} after the deadline, unless very many leases expire at once. The lease ends
+ * when the proposal is applied.
  *
  * <p>A lease is expired once a renewal or a tick finds that the clock has reached its deadline.
  * From then on the lease cannot be renewed, whether or not its expiry has been proposed.
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * the apply thread, so dependent stages must be short or use another thread.
  *
  * <pre>{@code
- * lessor.promote(leases::forEach, electionTimeout); // on the apply thread, between two commands
+ * lessor.promote(leases::forEach, electionTimeout, clock); // on the apply thread
  * lessor.renew(id).thenAccept(ttlMillis -> ...);
  * }</pre>
  */
@@ -71,14 +71,15 @@ public final class Lessor implements AutoCloseable {
   }
 
   /** Promotes with the proposals that were passed to the constructor. */
-  public void promote(Consumer<Consumer<LeaseState>> leases, Duration extension) {
-    promote(leases, extension, proposals);
+  public void promote(Consumer<Consumer<LeaseState>> leases, Duration extension, ClockStart clock) {
+    promote(leases, extension, clock, proposals);
   }
 
   /**
-   * Starts or restarts tracking deadlines on this member. Each lease gets its remaining TTL from
-   * the table plus {@code extension}. Leases that expire without a renewal are proposed at no more
-   * than {@link LessorOptions#inheritedPerSecondMax}. Does nothing after {@link #close}.
+   * Starts or restarts tracking deadlines on this member, and continues the replicated clock. Each
+   * lease gets its remaining TTL from the table plus {@code extension}. Leases that expire without
+   * a renewal are proposed at no more than {@link LessorOptions#inheritedPerSecondMax}. Does
+   * nothing after {@link #close}.
    *
    * <p>Must be called on the apply thread between two commands, so that each grant or end is either
    * already in {@code leases} or is reported to this lessor afterwards.
@@ -92,25 +93,22 @@ public final class Lessor implements AutoCloseable {
    *     early
    */
   public void promote(
-      Consumer<Consumer<LeaseState>> leases, Duration extension, LeaseProposals proposals) {
+      Consumer<Consumer<LeaseState>> leases,
+      Duration extension,
+      ClockStart clock,
+      LeaseProposals proposals) {
     if (extension.isNegative()) {
       throw new IllegalArgumentException("extension must not be negative");
     }
-    LeaderDeadlines promoted = new LeaderDeadlines(options, proposals, extension, timer.nanos());
+    TickPlanner ticks = new TickPlanner(options, replicatedClock, clock.stored());
+    LeaderDeadlines promoted =
+        new LeaderDeadlines(options, proposals, ticks, extension, timer.nanos());
     leases.accept(promoted::inherit);
+    // Not earlier, because nothing can be renewed yet. Not later, because a checkpoint needs a
+    // time.
+    replicatedClock.start(clock.term(), clock.stored().nanos(), clock.pauseNanos());
+    ticks.update(clock.stored());
     replaceDeadlines(promoted);
-  }
-
-  /**
-   * Continues the replicated clock as the leader of {@code term}. Called on the apply thread after
-   * {@link #promote}; further calls do nothing.
-   *
-   * @param pause delays the stored deadlines. With {@link #COMMIT_WAIT_MAX}, the pause makes up for
-   *     the commits that an earlier leader has waited for, and lets waiting renewals arrive
-   */
-  public void startClock(long term, Schedule stored, Duration pause) {
-    replicatedClock.start(term, stored.nanos(), stored.leases() == 0 ? 0 : pause.toNanos());
-    change(current -> current.startTicks(replicatedClock, stored));
   }
 
   /** The replicated clock, which supplies the time of each log entry. */
@@ -138,7 +136,7 @@ public final class Lessor implements AutoCloseable {
 
   /** The stored clock has changed. Ignored if not in charge. */
   public void onSchedule(Schedule stored) {
-    change(current -> current.ticks().ifPresent(ticks -> ticks.update(stored)));
+    change(current -> current.ticks().update(stored));
   }
 
   /**

@@ -14,7 +14,7 @@ import java.time.Duration;
  * @param proposalTimeout the time after which a proposal without an outcome counts as failed
  * @param checkpointIntervalMin the shortest interval between two checkpoints of a lease. The first
  *     checkpoint is taken after half the TTL without a renewal, or this long after a leader change,
- *     and further ones each time the period without a renewal has doubled
+ *     and a failed one is repeated when the period without a renewal has doubled
  * @param checkpointIntervalMax the longest interval between two checkpoints of a lease that is not
  *     renewed
  * @param checkpointEntriesMax the maximum number of leases per checkpoint; one checkpoint is in

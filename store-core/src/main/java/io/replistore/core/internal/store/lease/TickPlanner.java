@@ -39,11 +39,11 @@ final class TickPlanner {
   /** The deadlines that were set since the last round began. */
   private long added;
 
+  /** Call {@link #update} once the clock has started. */
   TickPlanner(LessorOptions options, ReplicatedClock clock, Schedule schedule) {
     this.options = options;
     this.clock = clock;
     this.schedule = schedule;
-    update(schedule);
   }
 
   /** See {@link Lessor#onScheduled}. */

@@ -35,9 +35,11 @@ class LessorClockTest {
   }
 
   private void lead(long term, long leases, long nextMillis) {
-    lessor.promote(none -> {}, Duration.ZERO);
-    lessor.startClock(
-        term, new Schedule(STORED, leases, STORED + nextMillis * MILLI), Duration.ZERO);
+    lessor.promote(
+        none -> {},
+        Duration.ZERO,
+        new ClockStart(
+            term, new Schedule(STORED, leases, STORED + nextMillis * MILLI), Duration.ZERO));
   }
 
   private void advance(long millis) {
@@ -130,8 +132,10 @@ class LessorClockTest {
 
   @Test
   void newLeader_makesUpForTheLongestCommitOfItsPredecessor_S8_4() {
-    lessor.promote(none -> {}, Duration.ofSeconds(2));
-    lessor.startClock(1, new Schedule(STORED, 1, STORED + 200 * MILLI), Lessor.COMMIT_WAIT_MAX);
+    lessor.promote(
+        none -> {},
+        Duration.ofSeconds(2),
+        new ClockStart(1, new Schedule(STORED, 1, STORED + 200 * MILLI), Lessor.COMMIT_WAIT_MAX));
 
     advance(300);
     assertThat(lessor.timeNanos(1)).hasValue(STORED);
@@ -342,15 +346,15 @@ class LessorClockTest {
   }
 
   @Test
-  void clockStarts_aLongLeaseLeavesTheHeap() {
-    lessor.promote(none -> {}, Duration.ZERO);
-    lessor.onGranted(LessorHarness.granted(ID), 900_000);
-    advance(10_000);
+  void inheritedLongLease_leavesTheHeap_alsoIfTheFirstCheckpointFails() {
+    lessor.promote(
+        List.of(new LeaseState(LessorHarness.granted(ID), 900_000, 0))::forEach,
+        Duration.ZERO,
+        LessorHarness.CLOCK);
 
-    lessor.startClock(1, new Schedule(0, 0, 0), Duration.ZERO);
-    expectAfter(1_000, checkpoint(889_000));
+    expectAfter(1_000, checkpoint(899_000));
     fail();
-    expectAfter(11_000, checkpoint(878_000));
+    expectAfter(1_000, checkpoint(898_000));
     apply();
 
     assertThat(lessor.remainingMillis(ID)).isEmpty();
@@ -360,8 +364,8 @@ class LessorClockTest {
   void inheritedSession_isScheduledOnceWithItsExtension_andDoesNotWaitForTicks() {
     lessor.promote(
         List.of(new LeaseState(LessorHarness.granted(ID), 15_000, 0))::forEach,
-        Duration.ofSeconds(2));
-    lessor.startClock(1, new Schedule(0, 0, 0), Duration.ZERO);
+        Duration.ofSeconds(2),
+        new ClockStart(1, new Schedule(0, 0, 0), Duration.ZERO));
 
     expectAfter(1_000, checkpoint(16_000));
     apply();

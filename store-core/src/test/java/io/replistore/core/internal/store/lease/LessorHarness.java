@@ -36,6 +36,8 @@ final class LessorHarness implements LeaseProposals {
           return super.nanos() - lag.toNanos() - 123_456_789_012L;
         }
       };
+  static final ClockStart CLOCK = new ClockStart(1, new Schedule(0, 0, 0), Duration.ZERO);
+
   static final long GRANTED_INDEX = 42;
 
   final Lessor lessor;
@@ -44,6 +46,10 @@ final class LessorHarness implements LeaseProposals {
   final Map<LeaseId, LeaseState> table = new LinkedHashMap<>();
 
   final Map<LeaseId, Duration> endedAt = new LinkedHashMap<>();
+
+  /** The deadline on the replicated clock that each lease's last checkpoint has set. */
+  final Map<LeaseId, Duration> scheduledUntil = new LinkedHashMap<>();
+
   final List<List<LeaseId>> expires = new ArrayList<>();
   final List<List<Remaining>> checkpoints = new ArrayList<>();
 
@@ -99,7 +105,7 @@ final class LessorHarness implements LeaseProposals {
   }
 
   void promote(Duration extension) {
-    lessor.promote(List.copyOf(table.values())::forEach, extension);
+    lessor.promote(List.copyOf(table.values())::forEach, extension, CLOCK);
   }
 
   LeaseId grant(long id, Duration ttl) {
@@ -134,6 +140,7 @@ final class LessorHarness implements LeaseProposals {
     LeaseState state = table.get(id);
     if (state != null) {
       table.put(id, new LeaseState(entry.lease(), state.ttlMillis(), entry.remainingMillis()));
+      scheduledUntil.put(id, now().plusMillis(entry.remainingMillis()));
       lessor.onCheckpointed(id, entry.remainingMillis());
     }
   }

@@ -25,7 +25,7 @@ public class LessorLinearizabilityTest {
   private long index;
 
   public LessorLinearizabilityTest() {
-    lessor.promote(none -> {}, Duration.ZERO);
+    lessor.promote(none -> {}, Duration.ZERO, LessorHarness.CLOCK);
   }
 
   /** There is only one apply thread. */

@@ -62,10 +62,12 @@ class LessorModelTest {
       for (int i = 0; i < steps; i++) {
         step();
         checkEnds();
+        checkReleases();
         checkRemaining();
       }
       heal();
       checkEnds();
+      checkReleases();
       assertThat(h.table).as("seed %d", seed).isEmpty();
       assertThat(h.ticker.scheduled()).as("seed %d", seed).isZero();
     }
@@ -177,6 +179,19 @@ class LessorModelTest {
         }
       }
       endsSeen = ends.size();
+    }
+
+    /** A checkpoint leaves a long lease to the ticks, which {@link LessorClockTest} covers. */
+    private void checkReleases() {
+      for (LeaseId id : List.copyOf(h.table.keySet())) {
+        if (h.lessor.remainingMillis(id).isEmpty()) {
+          assertThat(h.scheduledUntil.get(id).toNanos())
+              .as("seed %d: acknowledged deadline of lease %s", seed, id)
+              .isGreaterThanOrEqualTo(promises.remove(id));
+          h.table.remove(id);
+          deadlines.remove(id);
+        }
+      }
     }
 
     private void checkRemaining() {

@@ -131,7 +131,8 @@ class LessorPromoteTest {
   void promote_withProposalsOfATerm_usesThem() {
     List<List<LeaseId>> expired = new ArrayList<>();
     LeaseId id = h.grant(1, Duration.ofSeconds(10));
-    h.lessor.promote(h.table.values()::forEach, Duration.ZERO, recordingIn(expired));
+    h.lessor.promote(
+        h.table.values()::forEach, Duration.ZERO, LessorHarness.CLOCK, recordingIn(expired));
     h.advanceSeconds(10);
     assertThat(expired).containsExactly(List.of(id));
     assertThat(h.expires).isEmpty();

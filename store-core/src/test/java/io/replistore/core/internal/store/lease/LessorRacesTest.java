@@ -46,6 +46,7 @@ class LessorRacesTest {
     h.lessor.promote(
         h.table.values()::forEach,
         Duration.ZERO,
+        LessorHarness.CLOCK,
         Proxies.of(
             LeaseProposals.class,
             h,

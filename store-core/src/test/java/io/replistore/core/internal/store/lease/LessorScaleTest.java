@@ -106,7 +106,7 @@ class LessorScaleTest {
     final Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
 
     Shared() {
-      lessor.promote(none -> {}, Duration.ZERO);
+      lessor.promote(none -> {}, Duration.ZERO, LessorHarness.CLOCK);
     }
 
     void grantAndRenew(int first) {

@@ -66,7 +66,7 @@ public final class LessorLifecycle implements AutoCloseable {
         leadership.addListener(view -> {
           if (view.isLeading()) {
             promote(state, new TermProposals(proposer, view.term(), proposalTimeout));
-            lessor.startClock(view.term(), LessorListener.schedule(state), Lessor.COMMIT_WAIT_MAX);
+
           } else {
             lessor.demote();
           }
@@ -93,6 +93,7 @@ public final class LessorLifecycle implements AutoCloseable {
               LessorListener.forEachTracked(
                   state, lease -> action.accept(isResumed ? lease.checkpointed() : lease)),
           extension,
+          LessorListener.clockOf(state, proposals.term(), Lessor.COMMIT_WAIT_MAX),
           proposals);
     } catch (StoreException e) {
       state.fail(e);
