@@ -319,6 +319,7 @@ final class MemberAssembly implements RaftStateMachine.Listener, AutoCloseable {
     return peers
         .foreignPeers()
         .map(this::withOwnData)
+        .or(peers::unsupportedPeers)
         .or(context::handshakeFailure)
         .or(prober.listed()::reason)
         .or(control.bootstrap()::reason)

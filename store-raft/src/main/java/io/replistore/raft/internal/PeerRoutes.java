@@ -2,7 +2,6 @@ package io.replistore.raft.internal;
 
 import io.replistore.core.internal.engine.state.LocalAttributes;
 import io.replistore.core.internal.engine.state.LocalState;
-import io.replistore.core.internal.store.members.ClusterVersion.Feature;
 import io.replistore.raft.internal.common.wire.CommitPoint;
 import io.replistore.raft.internal.common.wire.PeerCall;
 import io.replistore.raft.internal.control.ControlPlane;
@@ -49,10 +48,6 @@ record PeerRoutes(
 
   /** A follower responds to its callers once it has applied their writes too. */
   private @Nullable CommitPoint commitFor(Sender follower) {
-    if (follower.supports(Feature.COMMIT_IN_RESPONSES)) {
-      return requests.commitForResponseTo(follower.name());
-    }
-    requests.announceCommit();
-    return null;
+    return requests.commitForResponseTo(follower.name());
   }
 }

@@ -3,38 +3,61 @@ package io.replistore.raft.upgrade;
 import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.ReplicatedStore;
+import io.replistore.core.Releases;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.RaftMember;
 import io.replistore.raft.internal.common.context.PauseGate;
 import io.replistore.raft.internal.io.MemberEnvironment;
 import io.replistore.raft.internal.io.transport.inprocess.InProcessNetwork;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
 
 /** The members of {@link ReleasedData}. A {@code TestCluster} could only start them all at once. */
-final class ReleasedCluster implements AutoCloseable {
+public final class ReleasedCluster implements AutoCloseable {
   static final List<String> NAMES = List.of("a", "b", "c");
 
-  final InProcessNetwork network = new InProcessNetwork(0);
+  public final InProcessNetwork network = new InProcessNetwork(0);
   private final Path root;
   private final String cluster;
   private final Map<String, RaftMember> open = new TreeMap<>();
 
-  ReleasedCluster(Path root) throws IOException {
+  public ReleasedCluster(Path root) throws IOException {
     this.root = root;
     cluster = Files.readString(root.resolve("CLUSTER")).split(" ", 2)[0];
   }
 
-  String address(String member) {
+  public static void unpack(String version, Path directory) throws IOException {
+    try (InputStream file = Releases.record(version + ".zip").openStream();
+        ZipInputStream zip = new ZipInputStream(file)) {
+      for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+        Path path = directory.resolve(entry.getName());
+        if (entry.isDirectory()) {
+          Files.createDirectories(path);
+        } else {
+          Files.createDirectories(path.getParent());
+          Files.copy(zip, path);
+        }
+      }
+    }
+  }
+
+  public String name() {
+    return cluster;
+  }
+
+  public String address(String member) {
     return member + "." + cluster + ":1";
   }
 
-  void start(String member) {
+  public void start(String member) {
     RaftStoreConfig config =
         RaftStoreConfig.builder()
             .clusterName(cluster)
@@ -48,12 +71,12 @@ final class ReleasedCluster implements AutoCloseable {
     open.put(member, RaftMember.open(config, MemberEnvironment.onDisk(network, new PauseGate())));
   }
 
-  ReplicatedStore get(String member) {
+  public ReplicatedStore get(String member) {
     return open.get(member).store();
   }
 
   /** Returns as soon as a member leads, which is when it proposes the migration. */
-  String awaitLeader() {
+  public String awaitLeader() {
     return await()
         .pollInterval(Duration.ofMillis(2))
         .until(() -> open.keySet().stream().filter(this::isLeading).findAny(), l -> l.isPresent())

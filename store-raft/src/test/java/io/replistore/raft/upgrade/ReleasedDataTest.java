@@ -1,6 +1,7 @@
 package io.replistore.raft.upgrade;
 
 import static io.replistore.raft.upgrade.ReleasedCluster.NAMES;
+import static io.replistore.raft.upgrade.ReleasedCluster.unpack;
 import static java.util.Comparator.comparing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -25,7 +26,6 @@ import io.replistore.core.internal.store.storage.DurableFiles;
 import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,8 +33,6 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.BiConsumer;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,7 +51,7 @@ class ReleasedDataTest {
   @ParameterizedTest
   @MethodSource("io.replistore.core.Releases#all")
   void open_dataOfARelease_isCompleteAndWritable(String version) throws IOException {
-    unpack(version);
+    unpack(version, directory);
 
     try (TestCluster cluster = ReleasedData.open(directory)) {
       ReplicatedStore leader = cluster.leader().store();
@@ -95,7 +93,7 @@ class ReleasedDataTest {
   @CsvSource({"0.1.0, false", "0.1.0, true", "0.2.0, false", "0.4.0, false", "0.4.0, true"})
   void migration_memberStartsLateOrEmpty_reachesTheSameState(String version, boolean isEmpty)
       throws IOException {
-    unpack(version);
+    unpack(version, directory);
     // It replays the most entries of the release, after the others have migrated.
     String odd = Collections.min(NAMES, comparing(name -> stored(name).revision()));
     List<String> others = NAMES.stream().filter(name -> !name.equals(odd)).toList();
@@ -119,7 +117,7 @@ class ReleasedDataTest {
   @CsvSource({"0.1.0, false", "0.1.0, true", "0.4.0, false", "0.4.0, true"})
   void migration_leaderIsKilledBeforeItCommits_isCompletedByTheNext(
       String version, boolean isReplicated) throws IOException {
-    unpack(version);
+    unpack(version, directory);
 
     try (ReleasedCluster cluster = new ReleasedCluster(directory)) {
       forEachLink(cluster, (from, to) -> cluster.network.delay(from, to, DELAY, DELAY));
@@ -149,7 +147,7 @@ class ReleasedDataTest {
 
   @Test
   void migration_leasesOnTheLeadersHeap_moveToTheClock() throws IOException {
-    unpack("0.4.0");
+    unpack("0.4.0", directory);
     assertThat(StoredCopy.trackedLeasesIn(directory.resolve("a"))).contains(ReleasedData.LEASE);
 
     try (TestCluster cluster = ReleasedData.open(directory)) {
@@ -263,21 +261,6 @@ class ReleasedDataTest {
       admin.revert(prefix, admin.history(prefix).get(1).revision());
 
       assertThat(store.kv().get(ReleasedData.CONFIG + "limit").utf8()).isEqualTo("1");
-    }
-  }
-
-  private void unpack(String version) throws IOException {
-    try (InputStream file = Releases.record(version + ".zip").openStream();
-        ZipInputStream zip = new ZipInputStream(file)) {
-      for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-        Path path = directory.resolve(entry.getName());
-        if (entry.isDirectory()) {
-          Files.createDirectories(path);
-        } else {
-          Files.createDirectories(path.getParent());
-          Files.copy(zip, path);
-        }
-      }
     }
   }
 }

@@ -51,7 +51,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The components that keep a member in its cluster, and the order in which the {@link ControlLoop}
@@ -257,12 +256,8 @@ public final class ControlPlane implements ControlLoop.Round {
     }
   }
 
-  /**
-   * Responds to a status request.
-   *
-   * @param header null if {@code sender} runs 0.1.0
-   */
-  public ReportResponse reportTo(MemberId sender, @Nullable MessageHeader header) {
+  /** Responds to a status request. */
+  public ReportResponse reportTo(MemberId sender, MessageHeader header) {
     if (sender.equals(context.members().isolation().prober())) {
       throw new UnavailableException("the probe has reached its own sender");
     }
@@ -270,12 +265,7 @@ public final class ControlPlane implements ControlLoop.Round {
     MemberTable table = context.members().table();
     boolean isRemoved = table.removed().contains(sender);
     boolean isReplaced =
-        !isRemoved
-            && table
-                .replaced()
-                .contains(
-                    new Incarnation(
-                        sender, header == null ? Incarnation.FIRST : header.incarnation()));
+        !isRemoved && table.replaced().contains(new Incarnation(sender, header.incarnation()));
     return new ReportResponse(
         node.report(), isRemoved || isReplaced, isReplaced, Optional.of(health.state()));
   }

@@ -19,7 +19,6 @@ import io.replistore.raft.internal.common.notes.UpgradeNote;
 import io.replistore.raft.internal.common.peers.KnownPeers;
 import io.replistore.raft.internal.common.peers.Prober;
 import io.replistore.raft.internal.common.wire.MemberSettings;
-import io.replistore.raft.internal.common.wire.MessageHeader;
 import io.replistore.raft.internal.common.wire.PeerCall;
 import io.replistore.raft.internal.control.loop.ControlLoop;
 import io.replistore.raft.internal.control.loop.MemberBase;
@@ -181,11 +180,10 @@ final class MembershipService {
 
   private CompletableFuture<Boolean> announce(
       MemberSettings settings, Sender from, Consumer<String> onNamesake) {
-    MessageHeader sender = from.header();
+
     if (settings.member().equals(context.members().self())
         && !settings.address().equals(context.members().selfAddress())
-        && sender != null
-        && !sender.hasEntries()) {
+        && !from.header().hasEntries()) {
       onNamesake.accept(settings.address());
       return notLeader();
     }

@@ -96,7 +96,11 @@ record ReadinessSources(
 
   @Override
   public boolean isRejected() {
-    return peers.foreignPeers().or(context::handshakeFailure).isPresent();
+    return peers
+        .foreignPeers()
+        .or(peers::unsupportedPeers)
+        .or(context::handshakeFailure)
+        .isPresent();
   }
 
   @Override

@@ -151,14 +151,6 @@ public final class RequestServices implements Proposer, ReadBarrier, LeaseAuthor
     return commit;
   }
 
-  /**
-   * Announces the commit index, for a waiting follower that runs an older version, which does not
-   * read the commit index in responses.
-   */
-  public void announceCommit() {
-    announcer.announce(lastApplied());
-  }
-
   private CommitPoint lastApplied() {
     AppliedEntry entry = lastApplied.get();
     return new CommitPoint(entry.index(), entry.term());

@@ -119,7 +119,7 @@ final class AdminClient {
           endpoint.address()
               + " does not serve "
               + response.uri().getPath()
-              + "; it needs Replistore 0.6.0 or later, with the gateway's console enabled (--console)");
+              + "; it needs the gateway's console enabled (--console)");
     }
     JsonObject body;
     try {

@@ -44,8 +44,8 @@ final class AdminCommands {
     JsonObject result = client.view("problems", "").getAsJsonObject();
     Set<String> sections = new LinkedHashSet<>();
     for (JsonElement item : result.getAsJsonArray("items")) {
-      // A gateway of 0.6.0 sends no code.
-      if (!output.isJson() && item instanceof JsonObject problem && problem.has("code")) {
+
+      if (!output.isJson() && item instanceof JsonObject problem) {
         String code = text(problem, "code");
         if (!code.equals(text(problem, "kind"))) {
           problem.addProperty("kind", code);
@@ -354,10 +354,7 @@ final class AdminCommands {
     if (response.has("unchanged")) {
       throw new CtlException(text(response, "unchanged") + "; nothing has changed");
     }
-    if (Set.of("false", "0")
-        .contains(result.getAsString())) { // A gateway of 0.6.0 sends no reason.
-      throw new CtlException("nothing has changed; read the view again");
-    }
+
     output.done(result, done.formatted(result));
   }
 

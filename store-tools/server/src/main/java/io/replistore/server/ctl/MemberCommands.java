@@ -122,7 +122,7 @@ final class MemberCommands {
       throw new CtlException(
           "the upgrade was not finalized, because "
               + endpoint.address()
-              + " runs an older release");
+              + " is not a gateway of Replistore");
     }
     out.println("Upgrade finalized");
   }

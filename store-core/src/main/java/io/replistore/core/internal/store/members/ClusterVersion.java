@@ -1,26 +1,24 @@
 package io.replistore.core.internal.store.members;
 
-import java.util.List;
-import java.util.stream.Stream;
-
 /**
- * The release that a peer, or every member, is known to run. {@link #supports} is the only way to
- * find out what may be stored or sent. A peer reports its version in its message header.
+ * The storage format of a cluster, named after the release that introduced it. A peer reports the
+ * newest one that it reads in its message header.
  *
  * <p>The cluster's version is part of the {@link MemberTable} and never decreases. The leader
- * raises it once every member has reported that release and the rollback window has ended; from
- * then on, older releases reject the data.
+ * raises it to {@link #MINIMUM} at once, and beyond that once every member has reported the release
+ * and the rollback window has ended. Until then, no member may store or send what the lower version
+ * lacks.
  */
 public enum ClusterVersion {
-  /** Some member may run 0.1.0. */
+  /** Has no cluster ID. */
   V0_1(1),
-  /** All members run at least 0.2.0. */
+  /** Adds the cluster ID, incarnations, several learners and autopilot. */
   V0_2(2),
-  /** All members run at least 0.3.0. */
+  /** Adds conditional writes. */
   V0_3(3),
-  /** All members run at least 0.4.0. */
+  /** Adds puts that grant a lease for their key. */
   V0_4(4),
-  /** All members run at least 0.5.0. */
+  /** Adds the replicated clock. */
   V0_5(5);
 
   /** The version of this release. */
@@ -36,59 +34,6 @@ public enum ClusterVersion {
 
   ClusterVersion(int format) {
     this.format = format;
-  }
-
-  /** Something that may be stored or sent only if all its readers support it. */
-  public enum Feature {
-    /** The header that describes the sender of each request and response. */
-    MESSAGE_HEADERS(V0_2),
-    /** Rolling back a batch that was written to storage in parts and did not complete. */
-    BATCHES_IN_PARTS(V0_2),
-    /** The alarm {@code NO_BACKUP} in health reports. */
-    BACKUP_ALARM(V0_2),
-    /** More than one learner. */
-    MULTIPLE_LEARNERS(V0_2),
-    /** Incarnation numbers, with which a member rejoins after losing its data. */
-    INCARNATIONS(V0_2),
-    /** The member change that records a new address. */
-    ADDRESS_CHANGES(V0_2),
-    /** Autopilot, and its member changes: demoting, forgetting and pausing. */
-    AUTOPILOT(V0_2),
-    /** Health reports with alarms and states by name. */
-    EXTENDED_HEALTH(V0_3),
-    /** The requests with which members compare hashes of their data. */
-    CORRUPTION_CHECK(V0_3),
-    /** Commands that carry a {@link io.replistore.api.internal.WriteCondition}. */
-    CONDITIONAL_WRITES(V0_3),
-    /** Longer intervals between the heartbeats to an idle learner. */
-    RARE_LEARNER_HEARTBEATS(V0_3),
-    /** Puts that grant a lease for their key. */
-    KEY_TTL(V0_4),
-    /** The response to a forwarded write includes the commit index. */
-    COMMIT_IN_RESPONSES(V0_4),
-    /** Only the entries within its limit count when a write contains a sorted read. */
-    LIMITED_SORTS(V0_5),
-    /** Log entries with a time, and leases with a deadline on the replicated clock. */
-    LEASE_CLOCK(V0_5, "keys with a TTL that need no heap, and whose age survives a leader change");
-
-    private final ClusterVersion since;
-
-    /** What users lack until then; empty if they do not notice. */
-    private final String benefit;
-
-    Feature(ClusterVersion since) {
-      this(since, "");
-    }
-
-    Feature(ClusterVersion since, String benefit) {
-      this.since = since;
-      this.benefit = benefit;
-    }
-  }
-
-  /** Whether this version supports {@code feature}. */
-  public boolean supports(Feature feature) {
-    return !isBefore(feature.since);
   }
 
   /** Whether this version is older than {@code other}. */
@@ -109,13 +54,5 @@ public enum ClusterVersion {
   /** The release that introduced this version, such as {@code 0.4.0}. */
   public String release() {
     return name().substring(1).replace('_', '.') + ".0";
-  }
-
-  /** Describes the features of this release that a cluster at this version cannot use. */
-  public List<String> missingFeatures() {
-    return Stream.of(Feature.values())
-        .filter(feature -> !supports(feature) && !feature.benefit.isEmpty())
-        .map(feature -> feature.benefit)
-        .toList();
   }
 }

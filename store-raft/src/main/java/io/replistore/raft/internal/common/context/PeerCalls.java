@@ -49,7 +49,7 @@ public interface PeerCalls {
    * Sends {@code call} to whichever instance of this cluster name is at an address, and returns
    * only its header.
    *
-   * @return empty if the instance runs 0.1.0
+   * @return empty if the release of the instance is rejected
    */
   default <Q> CompletableFuture<Optional<MessageHeader>> exchangeHeaders(
       Target target, PeerCall<Q, ?> call, Q request, Duration timeout) {

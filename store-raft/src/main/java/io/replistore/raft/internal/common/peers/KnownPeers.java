@@ -2,11 +2,11 @@ package io.replistore.raft.internal.common.peers;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.MemberReport;
+import io.replistore.api.error.UnavailableException;
 import io.replistore.api.internal.Log;
 import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.time.LogThrottle;
 import io.replistore.core.internal.store.members.ClusterVersion;
-import io.replistore.core.internal.store.members.ClusterVersion.Feature;
 import io.replistore.core.internal.store.members.MemberEntry;
 import io.replistore.core.time.Ticker;
 import io.replistore.raft.internal.common.context.Members;
@@ -16,17 +16,14 @@ import io.replistore.raft.internal.common.wire.MemberSettings;
 import io.replistore.raft.internal.common.wire.MessageHeader;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the current {@link PeerTable}, records the headers of all messages in it, and relates it to
@@ -35,18 +32,14 @@ import org.jspecify.annotations.Nullable;
 public final class KnownPeers {
   private static final Log log = Slf4jLog.of(KnownPeers.class);
 
-  private static final Duration CANDIDACY_TTL = Duration.ofSeconds(10);
-
   private final Members members;
   private final Supplier<MessageHeader> own;
   private final Runnable onExchange;
   private final Ticker ticker;
   private final AtomicReference<PeerTable> table = new AtomicReference<>(PeerTable.EMPTY);
 
-  /** When members on 0.1.0 last asked for a vote with an empty log. */
-  private final Map<MemberId, Long> emptyCandidates = new ConcurrentHashMap<>();
-
   private final LogThrottle mismatches;
+  private final LogThrottle rejections;
   private volatile long leadingSinceNanos;
 
   /**
@@ -60,6 +53,7 @@ public final class KnownPeers {
     this.onExchange = onExchange;
     this.ticker = ticker;
     mismatches = new LogThrottle(ticker::nanos, Duration.ofMinutes(1));
+    rejections = new LogThrottle(ticker::nanos, Duration.ofMinutes(1));
     leadingSinceNanos = ticker.nanos();
   }
 
@@ -122,17 +116,9 @@ public final class KnownPeers {
     return Optional.empty();
   }
 
-  /**
-   * Called when a member requests this member's status.
-   *
-   * @param header null if it runs 0.1.0
-   */
-  public void onPolledBy(MemberId id, @Nullable MessageHeader header) {
-    if (header == null) {
-      onOlderRelease(id);
-    } else {
-      Optional<String> _ = onHeader(id, header, Optional.empty());
-    }
+  /** Called when a member requests this member's status. */
+  public void onPolledBy(MemberId id, MessageHeader header) {
+    Optional<String> _ = onHeader(id, header, Optional.empty());
   }
 
   /** Called with the header of every request, whose sender need not be a member. */
@@ -150,9 +136,46 @@ public final class KnownPeers {
     }
   }
 
-  /** Called when a member does not understand headers. */
-  public void onOlderRelease(MemberId id) {
-    recordWithoutHeader(id, Responses::withOlderRelease);
+  /** Called when a member responds as a release that this one rejects. */
+  public void onUnsupported(MemberId id) {
+    recordWithoutHeader(id, Responses::withUnsupportedRelease);
+  }
+
+  /**
+   * Called when such a release sends a request, which keeps an empty member from bootstrapping. A
+   * member with data trusts only its own polls, because the caller may be a namesake.
+   */
+  public void onUnsupportedCaller(String name) {
+    if (!name.isEmpty() && !own().hasEntries()) {
+      onUnsupported(MemberId.of(name));
+    }
+  }
+
+  /** Logs that the release of {@code other} is rejected, rate-limited, and returns the error. */
+  public UnavailableException rejectRelease(String other) {
+    if (rejections.isDue()) {
+      log.error(
+          "a peer runs a release older than {}, and is rejected; stop all members, then start them with this release store={} member={} other={}",
+          ClusterVersion.MINIMUM.release(),
+          members.cluster(),
+          members.self(),
+          other);
+    }
+    return new UnavailableException(describeUnsupported(other));
+  }
+
+  /** Names both members, because the operator may read it on either. */
+  private String describeUnsupported(String other) {
+    return "member %s runs a release older than %s, which member %3$s rejects; stop all members, then start them with the release of %3$s"
+        .formatted(other, ClusterVersion.MINIMUM.release(), members.self());
+  }
+
+  /** Describes a reachable member whose release is rejected; empty if there is none. */
+  public Optional<String> unsupportedPeers() {
+    return members.others().stream()
+        .filter(id -> get(id).isUnsupported() && !get(id).hasMissedRequest())
+        .findFirst()
+        .map(id -> describeUnsupported(id.name()));
   }
 
   public void onSilence(MemberId id) {
@@ -275,26 +298,9 @@ public final class KnownPeers {
         .findFirst();
   }
 
-  /** An empty member starts no election if another member has, or may have, the cluster's data. */
+  /** An empty member neither campaigns nor votes for an empty one if another may have the data. */
   public boolean mayCampaign() {
     return own().hasEntries() || members.others().stream().noneMatch(id -> state(id).mayHaveData());
-  }
-
-  /**
-   * Whether this member may vote for {@code candidate}, which has no entries. A member on 0.1.0
-   * does not report whether it has data, so its candidacy is the only evidence that it has none.
-   */
-  public boolean mayVoteForEmpty(MemberId candidate) {
-    long now = ticker.nanos();
-    if (get(candidate).lacks(Feature.MESSAGE_HEADERS)) {
-      emptyCandidates.put(candidate, now);
-    }
-    emptyCandidates.values().removeIf(since -> now - since > CANDIDACY_TTL.toNanos());
-    return own().hasEntries()
-        || members.others().stream()
-            .filter(id -> state(id).mayHaveData())
-            .allMatch(
-                id -> get(id).lacks(Feature.MESSAGE_HEADERS) && emptyCandidates.containsKey(id));
   }
 
   /** The members that have not shown this leader that they are running this release. */

@@ -50,7 +50,7 @@ public final class ListedClusters {
    * Starts without any cluster.
    *
    * @param discovers whether discovery is configured
-   * @param headerAt asks the instance at an address; the result is empty if it runs 0.1.0
+   * @param headerAt asks the instance at an address; the result is empty if its release is rejected
    */
   public ListedClusters(
       Members members,
@@ -118,7 +118,7 @@ public final class ListedClusters {
             .map(headerAt)
             .map(response ->
                 response.thenAccept(header -> {
-                  header.ifPresentOrElse(this::onSeen, () -> seen.add(0L));
+                  header.ifPresent(this::onSeen);
                   if (accepts(clusterId)) {
                     found.complete(true);
                   }

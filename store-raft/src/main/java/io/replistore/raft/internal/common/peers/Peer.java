@@ -3,7 +3,6 @@ package io.replistore.raft.internal.common.peers;
 import io.replistore.api.cluster.MemberReport;
 import io.replistore.core.internal.common.health.MemberState;
 import io.replistore.core.internal.store.members.ClusterVersion;
-import io.replistore.core.internal.store.members.ClusterVersion.Feature;
 import io.replistore.raft.internal.common.wire.MemberSettings;
 import io.replistore.raft.internal.common.wire.MessageHeader;
 import io.replistore.raft.internal.common.wire.ReportResponse;
@@ -40,7 +39,7 @@ public record Peer(
       return responses.silences() == 0;
     }
 
-    /** Null if it did not respond, or runs 0.1.0. */
+    /** Null if it did not respond, or its release is rejected. */
     @Nullable MessageHeader header() {
       return responses.current().orElse(null);
     }
@@ -135,7 +134,7 @@ public record Peer(
       return PeerState.SILENT;
     }
     MessageHeader header = contact.header();
-    return header == null ? PeerState.OLDER_RELEASE : PeerState.of(own, header, contact.report());
+    return header == null ? PeerState.UNSUPPORTED : PeerState.of(own, header, contact.report());
   }
 
   public Responses responses() {
@@ -158,9 +157,9 @@ public record Peer(
     return header().filter(MessageHeader::isConfiguredAsPeer).isPresent();
   }
 
-  /** Whether it is reachable, and runs a release without {@code feature}. */
-  public boolean lacks(Feature feature) {
-    return contact != null && contact.isReachable() && !version().supports(feature);
+  /** Whether this member rejects the release with which it last responded. */
+  public boolean isUnsupported() {
+    return responses().isUnsupported();
   }
 
   /** Whether it is reachable, and runs an older release than this one. */

@@ -16,8 +16,8 @@ import java.util.Optional;
 public record PeerState(Kind kind, long index, boolean hasStopped) {
   public static final PeerState SILENT = new PeerState(Kind.SILENT, 0, false);
 
-  /** Release 0.1.0 does not report whether it has data. */
-  static final PeerState OLDER_RELEASE = new PeerState(Kind.HAS_DATA, 0, false);
+  /** A rejected release is not asked, so it must be assumed to have data. */
+  static final PeerState UNSUPPORTED = new PeerState(Kind.HAS_DATA, 0, false);
 
   /** What a peer is, by its last response. */
   public enum Kind {

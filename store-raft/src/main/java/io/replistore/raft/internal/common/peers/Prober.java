@@ -297,7 +297,7 @@ public final class Prober {
           if (error != null) {
             onProbed(probe, Responses::withSilence);
           } else if (header.isEmpty()) {
-            onProbed(probe, Responses::withOlderRelease);
+            onProbed(probe, Responses::withUnsupportedRelease);
           } else {
             onProbed(probe, before -> before.with(header.get(), Optional.empty()));
             probe.onHeader().accept(header.get());

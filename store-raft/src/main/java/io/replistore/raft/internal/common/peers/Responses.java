@@ -13,14 +13,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param last its last header
  * @param state what that showed, to a member for which no cluster is a foreign one yet
- * @param isOlderRelease whether it last responded as 0.1.0 does
+ * @param isUnsupported whether it last responded as a release that this one rejects
  * @param wasEmpty whether it has ever responded without data
  * @param silences how many requests it has missed since its last response
  */
 public record Responses(
     @Nullable MessageHeader last,
     PeerState state,
-    boolean isOlderRelease,
+    boolean isUnsupported,
     boolean wasEmpty,
     int silences) {
   static final Responses NONE = new Responses(null, PeerState.SILENT, false, false, 0);
@@ -35,12 +35,12 @@ public record Responses(
     return new Responses(header, reported, false, wasEmpty || reported.isWithoutData(), 0);
   }
 
-  Responses withOlderRelease() {
+  Responses withUnsupportedRelease() {
     return new Responses(last, state, true, wasEmpty, 0);
   }
 
   Responses withSilence() {
-    return new Responses(last, state, isOlderRelease, wasEmpty, Math.min(SILENCES, silences + 1));
+    return new Responses(last, state, isUnsupported, wasEmpty, Math.min(SILENCES, silences + 1));
   }
 
   public boolean isUnreachable() {
@@ -49,7 +49,7 @@ public record Responses(
 
   /** Its header, if it responded to the last request with one. */
   public Optional<MessageHeader> current() {
-    return Optional.ofNullable(silences > 0 || isOlderRelease ? null : last);
+    return Optional.ofNullable(silences > 0 || isUnsupported ? null : last);
   }
 
   /** Whether the instance last reported {@code id}, and knows that it is committed. */

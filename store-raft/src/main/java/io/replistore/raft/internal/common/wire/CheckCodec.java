@@ -6,11 +6,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The messages of the corruption check, and their encoding. Format 2 adds the witnesses. Release
- * 0.3.0 rejects it, and is then sent a {@link Legacy} message.
+ * The messages of the corruption check, and their encoding. Release 0.8.0 repeats a failed request
+ * in format 1, which fails too.
  */
 public final class CheckCodec {
-  private static final int LEGACY = 1;
   private static final int FORMAT = 2;
   private static final int DUE = 1;
   private static final int ROUND = 2;
@@ -36,10 +35,7 @@ public final class CheckCodec {
   public record Round(
       long id, long index, long revision, long compactRevision, Set<MemberId> suspects)
       implements Message {
-    /**
-     * These bits of an urgent round's ID are all set. Releases up to 0.6.0 only compare IDs, and
-     * would reject a further field.
-     */
+    /** These bits of an urgent round's ID are all set. Peers would reject a further field. */
     private static final long URGENT = -1L << Integer.SIZE;
 
     public static long idOf(long random, boolean isUrgent) {
@@ -65,9 +61,6 @@ public final class CheckCodec {
     }
   }
 
-  /** A message from or to release 0.3.0, whose results have no witnesses. */
-  public record Legacy(Message message) implements Message {}
-
   /** How far a member is with its hash. */
   public enum Stage {
     RUNNING,
@@ -90,13 +83,7 @@ public final class CheckCodec {
   }
 
   public static byte[] encode(Message message) {
-    return message instanceof Legacy legacy
-        ? encode(legacy.message(), LEGACY)
-        : encode(message, FORMAT);
-  }
-
-  private static byte[] encode(Message message, int format) {
-    HessianWriter out = new HessianWriter(128).putInt(format);
+    HessianWriter out = new HessianWriter(128).putInt(FORMAT);
     if (message instanceof Round round) {
       writeRound(out.putInt(ROUND), round);
     } else if (message instanceof Result result) {
@@ -104,9 +91,7 @@ public final class CheckCodec {
       out.putAll(result.voters(), out::putId);
       out.putInt(result.hashes().size());
       result.hashes().forEach((id, hash) -> out.putId(id).putLong(hash));
-      if (format != LEGACY) {
-        out.putAll(result.witnesses(), out::putId);
-      }
+      out.putAll(result.witnesses(), out::putId);
     } else {
       out.putInt(DUE);
     }
@@ -114,54 +99,34 @@ public final class CheckCodec {
   }
 
   public static Message decode(byte[] bytes) {
-    HessianReader in = new HessianReader(bytes);
-    boolean isLegacy = readIsLegacy(in);
-    Message message =
-        switch (in.takeInt("check message")) {
-          case DUE -> new Due();
-          case ROUND -> readRound(in);
-          case RESULT ->
-              new Result(
-                  readRound(in),
-                  in.takeIds(),
-                  in.takeMap("hashes", in::takeId, () -> in.takeLong("hash")),
-                  isLegacy ? Set.of() : in.takeIds());
-          default -> throw HessianReader.malformed("check message");
-        };
-    in.expectEnd("check message");
-    return isLegacy ? new Legacy(message) : message;
+    return HessianReader.decode(bytes, "check message", FORMAT, CheckCodec::readMessage);
+  }
+
+  private static Message readMessage(HessianReader in) {
+    return switch (in.takeInt("check message")) {
+      case DUE -> new Due();
+      case ROUND -> readRound(in);
+      case RESULT ->
+          new Result(
+              readRound(in),
+              in.takeIds(),
+              in.takeMap("hashes", in::takeId, () -> in.takeLong("hash")),
+              in.takeIds());
+      default -> throw HessianReader.malformed("check message");
+    };
   }
 
   public static byte[] encode(Progress progress) {
-    return write(progress, FORMAT).putBoolean(progress.isWitness()).toByteArray();
-  }
-
-  /** Encodes the response to a {@link Legacy} round. */
-  public static byte[] encodeLegacy(Progress progress) {
-    return write(progress, LEGACY).toByteArray();
-  }
-
-  private static HessianWriter write(Progress progress, int format) {
-    HessianWriter out = new HessianWriter(16).putInt(format);
-    STAGE.write(out, progress.stage());
-    return out.putLong(progress.value());
+    HessianWriter out = STAGE.write(new HessianWriter(16).putInt(FORMAT), progress.stage());
+    return out.putLong(progress.value()).putBoolean(progress.isWitness()).toByteArray();
   }
 
   public static Progress decodeProgress(byte[] bytes) {
-    HessianReader in = new HessianReader(bytes);
-    boolean isLegacy = readIsLegacy(in);
-    Progress progress =
-        new Progress(STAGE.read(in), in.takeLong("hash"), !isLegacy && in.takeBoolean("witness"));
-    in.expectEnd("check progress");
-    return progress;
-  }
-
-  private static boolean readIsLegacy(HessianReader in) {
-    int format = in.takeInt("check format");
-    if (format != LEGACY) {
-      HessianReader.requireVersion("check format", format, FORMAT);
-    }
-    return format == LEGACY;
+    return HessianReader.decode(
+        bytes,
+        "check progress",
+        FORMAT,
+        in -> new Progress(STAGE.read(in), in.takeLong("hash"), in.takeBoolean("witness")));
   }
 
   private static void writeRound(HessianWriter out, Round round) {

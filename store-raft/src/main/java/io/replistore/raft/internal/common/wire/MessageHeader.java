@@ -15,15 +15,14 @@ import java.util.Arrays;
  * cluster ID (8); incarnation (4): 0 until the bootstrap decision is made; base (8)
  * </pre>
  *
- * <p>Release 0.1.0 neither sends nor understands the header, 0.2.0 ignores the flags from 4 up,
- * 0.3.0 the flags from 64 up, and 0.4.0 the flag 128.
+ * <p>A sender without the flag 128 is rejected, and so is release 0.1.0, which has no header.
  *
  * @param clusterId the sender's cluster ID
  * @param hasEntries whether the sender has log entries
  * @param incarnation the number of its {@link Incarnation}
  * @param base identifies the backup that its cluster was restored from; 0 if the cluster started
  *     empty
- * @param version the release that the sender runs
+ * @param version the newest format that the sender reads; 4 also stands for the older ones
  * @param isConfiguredAsPeer whether the sender is configured as one of several initial members
  * @param needsLeader whether the sender has no data and a request that cannot wait any longer
  * @param isPreparing whether the sender has no data and is not ready to bootstrap yet
@@ -42,16 +41,17 @@ public record MessageHeader(
   private static final byte FORMAT = 1;
   private static final int CERTAIN = 1;
   private static final int HAS_ENTRIES = 2;
-  private static final int SINCE_0_3 = 4;
   private static final int CONFIGURED_AS_PEER = 8;
   private static final int NEEDS_LEADER = 16;
   private static final int PREPARING = 32;
-  private static final int SINCE_0_4 = 64;
   private static final int SINCE_0_5 = 128;
 
-  /** A header as 0.2.0 sends it. */
+  /** Peers also read the flags of the earlier releases. */
+  private static final int ALL_RELEASES = 4 | 64 | SINCE_0_5;
+
+  /** The header of a member that is neither a configured peer nor about to bootstrap. */
   public MessageHeader(ClusterId clusterId, boolean hasEntries, int incarnation, long base) {
-    this(clusterId, hasEntries, incarnation, base, ClusterVersion.V0_2, false, false, false);
+    this(clusterId, hasEntries, incarnation, base, ClusterVersion.CURRENT, false, false, false);
   }
 
   /** This header serialized, followed by {@code message}. */
@@ -59,9 +59,7 @@ public record MessageHeader(
     int flags =
         (clusterId.isCertain() ? CERTAIN : 0)
             | (hasEntries ? HAS_ENTRIES : 0)
-            | (version.isBefore(ClusterVersion.V0_3) ? 0 : SINCE_0_3)
-            | (version.isBefore(ClusterVersion.V0_4) ? 0 : SINCE_0_4)
-            | (version.isBefore(ClusterVersion.V0_5) ? 0 : SINCE_0_5)
+            | (version.isBefore(ClusterVersion.V0_5) ? 0 : ALL_RELEASES)
             | (isConfiguredAsPeer ? CONFIGURED_AS_PEER : 0)
             | (needsLeader ? NEEDS_LEADER : 0)
             | (isPreparing ? PREPARING : 0);
@@ -93,20 +91,15 @@ public record MessageHeader(
         (flags & HAS_ENTRIES) != 0,
         in.getInt(),
         in.getLong(),
-        versionOf(flags),
+        (flags & SINCE_0_5) != 0 ? ClusterVersion.V0_5 : ClusterVersion.V0_4,
         (flags & CONFIGURED_AS_PEER) != 0,
         (flags & NEEDS_LEADER) != 0,
         (flags & PREPARING) != 0);
   }
 
-  private static ClusterVersion versionOf(int flags) {
-    if ((flags & SINCE_0_5) != 0) {
-      return ClusterVersion.V0_5;
-    }
-    if ((flags & SINCE_0_4) != 0) {
-      return ClusterVersion.V0_4;
-    }
-    return (flags & SINCE_0_3) != 0 ? ClusterVersion.V0_3 : ClusterVersion.V0_2;
+  /** Whether this release works with that of the sender. */
+  public boolean isSupported() {
+    return !version.isBefore(ClusterVersion.MINIMUM);
   }
 
   /** Like {@code equals}, whose generated form is slow to link at startup. */

@@ -10,7 +10,6 @@ import io.replistore.core.internal.store.members.MemberTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
@@ -24,25 +23,27 @@ import java.util.function.Function;
 public final class PeerCall<Q, R> {
   private static final List<PeerCall<?, ?>> ALL = new ArrayList<>();
 
-  private static final Format<byte[]> BYTES = Format.of(bytes -> bytes, bytes -> bytes);
-  private static final Format<Empty> EMPTY = Format.of(any -> new byte[0], any -> Empty.VALUE);
-  private static final Format<Empty> MARKER = Format.of(any -> new byte[] {1}, any -> Empty.VALUE);
+  private static final Format<byte[]> BYTES = new Format<>(bytes -> bytes, bytes -> bytes);
+  private static final Format<Empty> EMPTY = new Format<>(any -> new byte[0], any -> Empty.VALUE);
+  private static final Format<Empty> MARKER =
+      new Format<>(any -> new byte[] {1}, any -> Empty.VALUE);
   private static final Format<List<byte[]>> BATCH =
-      Format.of(RpcCodec::encodeAll, RpcCodec::decodeAll);
+      new Format<>(RpcCodec::encodeAll, RpcCodec::decodeAll);
   private static final Format<MemberId> MEMBER =
-      Format.of(RpcCodec::encodeMember, RpcCodec::decodeMember);
+      new Format<>(RpcCodec::encodeMember, RpcCodec::decodeMember);
   private static final Format<Outcome> OUTCOME =
-      Format.of(OutcomeCodec::encode, OutcomeCodec::decode);
+      new Format<>(OutcomeCodec::encode, OutcomeCodec::decode);
   private static final Format<LeaseId> LEASE =
-      Format.of(
+      new Format<>(
           id -> RpcCodec.encodeLease(id.value()), bytes -> LeaseId.of(RpcCodec.decodeLease(bytes)));
   private static final Format<Map.Entry<MemberId, String>> LOCATION =
-      Format.of(at -> RpcCodec.encodeAddress(at.getKey(), at.getValue()), RpcCodec::decodeAddress);
+      new Format<>(
+          at -> RpcCodec.encodeAddress(at.getKey(), at.getValue()), RpcCodec::decodeAddress);
   private static final Format<ClusterHealth> CLUSTER_HEALTH =
       new Format<>(HealthCodec::encode, HealthCodec::decodeHealth);
 
   private static final Format<SpaceReport> SPACE_REPORT =
-      Format.of(SpaceReport::encode, SpaceReport::decode);
+      new Format<>(SpaceReport::encode, SpaceReport::decode);
 
   /** Proposes an encoded command. */
   public static final PeerCall<byte[], Outcome> PROPOSE =
@@ -61,8 +62,8 @@ public final class PeerCall<Q, R> {
       new PeerCall<>(
           4,
           Priority.NORMAL,
-          Format.of(MemberChangeCodec::encode, MemberChangeCodec::decode),
-          Format.of(MembersCodec::encode, MembersCodec::decode));
+          new Format<>(MemberChangeCodec::encode, MemberChangeCodec::decode),
+          new Format<>(MembersCodec::encode, MembersCodec::decode));
 
   /** Any member reports its status. The request names the sender. */
   public static final PeerCall<MemberId, ReportResponse> REPORT =
@@ -76,8 +77,8 @@ public final class PeerCall<Q, R> {
       new PeerCall<>(6, Priority.URGENT, EMPTY, CLUSTER_HEALTH);
 
   /**
-   * Like {@link #HEALTH}, but a follower asks its leader, which the sender may not know. Since
-   * 0.4.0, the request need not name the receiving member.
+   * Like {@link #HEALTH}, but a follower asks its leader, which the sender may not know. The
+   * request need not name the receiving member.
    */
   public static final PeerCall<Empty, ClusterHealth> RELAYED_HEALTH =
       new PeerCall<>(6, Priority.URGENT, MARKER, CLUSTER_HEALTH);
@@ -85,7 +86,7 @@ public final class PeerCall<Q, R> {
   /** The leader of this term releases any member from its promise not to vote for others. */
   public static final PeerCall<Long, Outcome> RELEASE =
       new PeerCall<>(
-          7, Priority.URGENT, Format.of(RpcCodec::encodeTerm, RpcCodec::decodeTerm), OUTCOME);
+          7, Priority.URGENT, new Format<>(RpcCodec::encodeTerm, RpcCodec::decodeTerm), OUTCOME);
 
   /** Proposes encoded commands, and returns an encoded {@link RpcCodec.Response} for each. */
   public static final PeerCall<List<byte[]>, List<byte[]>> PROPOSE_ALL =
@@ -104,8 +105,9 @@ public final class PeerCall<Q, R> {
       new PeerCall<>(
           10,
           Priority.URGENT,
-          Format.of(AutopilotCodec::encode, AutopilotCodec::decodeSettings),
-          Format.of(isMember -> AutopilotCodec.encode(isMember), AutopilotCodec::decodeIsMember));
+          new Format<>(AutopilotCodec::encode, AutopilotCodec::decodeSettings),
+          new Format<>(
+              isMember -> AutopilotCodec.encode(isMember), AutopilotCodec::decodeIsMember));
 
   /** The autopilot's status. */
   public static final PeerCall<Empty, AutopilotStatus> AUTOPILOT_STATUS =
@@ -113,7 +115,7 @@ public final class PeerCall<Q, R> {
           11,
           Priority.URGENT,
           EMPTY,
-          Format.of(AutopilotCodec::encode, AutopilotCodec::decodeAutopilotStatus));
+          new Format<>(AutopilotCodec::encode, AutopilotCodec::decodeAutopilotStatus));
 
   /** Any member returns its attributes. */
   public static final PeerCall<Empty, Map<String, String>> ATTRIBUTES =
@@ -121,39 +123,39 @@ public final class PeerCall<Q, R> {
           12,
           Priority.URGENT,
           EMPTY,
-          Format.of(RpcCodec::encodeAttributes, RpcCodec::decodeAttributes));
+          new Format<>(RpcCodec::encodeAttributes, RpcCodec::decodeAttributes));
 
-  /** Any member exports the ages of its revisions. Release 0.2.0 responds without any. */
+  /** Any member exports the ages of its revisions. */
   public static final PeerCall<Empty, byte[]> REVISION_AGES =
       new PeerCall<>(
-          12, Priority.URGENT, MARKER, Format.of(RpcCodec::encodeAges, RpcCodec::decodeAges));
+          12, Priority.URGENT, MARKER, new Format<>(RpcCodec::encodeAges, RpcCodec::decodeAges));
 
-  /** Returns an outcome for each lease. Releases up to 0.2.0 reject this call as unreadable. */
+  /** Returns an outcome for each lease. */
   public static final PeerCall<List<LeaseId>, List<Outcome>> KEEP_ALIVE_ALL =
       new PeerCall<>(13, Priority.URGENT, LEASE.list(), OUTCOME.list());
 
-  /**
-   * A step of the corruption check, on any member. Only sent once all members support the check.
-   */
+  /** A step of the corruption check, on any member. */
   public static final PeerCall<CheckCodec.Message, byte[]> CORRUPTION_CHECK =
-      new PeerCall<>(14, Priority.NORMAL, Format.of(CheckCodec::encode, CheckCodec::decode), BYTES);
+      new PeerCall<>(
+          14, Priority.NORMAL, new Format<>(CheckCodec::encode, CheckCodec::decode), BYTES);
 
-  /**
-   * Any member looks a member up in its table. Releases up to 0.2.0 reject this call as unreadable.
-   */
+  /** Any member looks a member up in its table. */
   public static final PeerCall<MemberId, Map.Entry<MemberId, String>> ADDRESS =
       new PeerCall<>(15, Priority.NORMAL, MEMBER, LOCATION);
 
-  /** The state of the rollback window. Releases up to 0.4.0 reject this call as unreadable. */
+  /** The state of the rollback window. */
   public static final PeerCall<Empty, UpgradeProgress> UPGRADE_PROGRESS =
       new PeerCall<>(
-          16, Priority.NORMAL, EMPTY, Format.of(UpgradeProgress::encode, UpgradeProgress::decode));
+          16,
+          Priority.NORMAL,
+          EMPTY,
+          new Format<>(UpgradeProgress::encode, UpgradeProgress::decode));
 
-  /** Ends the rollback window. Releases up to 0.4.0 reject this call as unreadable. */
+  /** Ends the rollback window. */
   public static final PeerCall<Empty, Empty> FINALIZE_UPGRADE =
       new PeerCall<>(17, Priority.NORMAL, EMPTY, EMPTY);
 
-  /** Any two members exchange reports. Releases up to 0.5.0 reject this call as unreadable. */
+  /** Any two members exchange reports. */
   public static final PeerCall<SpaceReport, SpaceReport> SPACE =
       new PeerCall<>(18, Priority.URGENT, SPACE_REPORT, SPACE_REPORT);
 
@@ -169,15 +171,11 @@ public final class PeerCall<Q, R> {
     QUICK_AND_URGENT
   }
 
-  /** The encoder also gets whether the receiver reads {@code Feature.EXTENDED_HEALTH}. */
-  private record Format<T>(BiFunction<T, Boolean, byte[]> encoder, Function<byte[], T> decoder) {
-    static <T> Format<T> of(Function<T, byte[]> encoder, Function<byte[], T> decoder) {
-      return new Format<>((value, isExtended) -> encoder.apply(value), decoder);
-    }
+  private record Format<T>(Function<T, byte[]> encoder, Function<byte[], T> decoder) {
 
     Format<List<T>> list() {
-      return of(
-          all -> RpcCodec.encodeAll(all.stream().map(one -> encoder.apply(one, false)).toList()),
+      return new Format<>(
+          all -> RpcCodec.encodeAll(all.stream().map(encoder).toList()),
           bytes -> RpcCodec.decodeAll(bytes).stream().map(decoder).toList());
     }
   }
@@ -196,8 +194,8 @@ public final class PeerCall<Q, R> {
   }
 
   /**
-   * Looks a call up. A call that older releases must not reject shares the number of a call that
-   * they know, whose request is empty, and has a marker as its request.
+   * Looks a call up. Two calls share the number of another, whose request is empty, and have a
+   * marker as their request.
    */
   static PeerCall<?, ?> of(int number, boolean hasPayload) {
     PeerCall<?, ?> found = null;
@@ -239,15 +237,15 @@ public final class PeerCall<Q, R> {
   }
 
   public byte[] encodeRequest(Q value) {
-    return request.encoder().apply(value, false);
+    return request.encoder().apply(value);
   }
 
   public Q decodeRequest(byte[] bytes) {
     return request.decoder().apply(bytes);
   }
 
-  public byte[] encodeResponse(R value, boolean isExtended) {
-    return response.encoder().apply(value, isExtended);
+  public byte[] encodeResponse(R value) {
+    return response.encoder().apply(value);
   }
 
   public R decodeResponse(byte[] bytes) {

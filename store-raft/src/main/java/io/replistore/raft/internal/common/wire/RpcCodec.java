@@ -20,9 +20,7 @@ public final class RpcCodec {
   private static final int FAILED = 3;
   private static final int RESPONSE_WITH_COMMIT = 4;
 
-  /**
-   * The attribute that carries the ages of revisions, so that 0.2.0 can respond without the ages.
-   */
+  /** The attribute that carries the ages of revisions. */
   private static final String AGES = "replistore.revision-ages";
 
   private RpcCodec() {}
@@ -52,18 +50,10 @@ public final class RpcCodec {
 
     /** The call has failed, and {@code reason} is to be thrown. */
     record Failed(StoreException reason) implements Response {
-      /** Part of the protocol: errors have no code for this. */
-      private static final String UNREADABLE = "the leader could not read the request";
 
       /** The error for a request that is malformed, or of a kind that this release lacks. */
       public static StoreException unreadable(Throwable cause) {
-        return new UnavailableException(UNREADABLE, cause);
-      }
-
-      /** Whether {@code failure} is the {@link #unreadable} of a responder of any release. */
-      public static boolean isUnreadable(Throwable failure) {
-        return failure instanceof UnavailableException
-            && String.valueOf(failure.getMessage()).contains(UNREADABLE);
+        return new UnavailableException("the leader could not read the request", cause);
       }
     }
   }

@@ -268,13 +268,6 @@ public final class Bootstrap {
           begin(new Start(Incarnation.FIRST, true, attempt.seed == Seed.STAGED, reason));
       case JOIN ->
           begin(new Start(Incarnation.newNumber(new SecureRandom()), false, false, reason));
-      case START_AS_OLDER_RELEASE -> {
-        if (members.isAlone()) {
-          members.join(); // It would otherwise be a quorum by itself.
-        }
-        begin(new Start(Incarnation.FIRST, false, false, reason));
-        lifecycle.fire(Event.SETTLE);
-      }
     }
   }
 

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * <pre>
  * situation                                                         decision
  * any instance has the data of a cluster                            JOIN
- * an initial member or a caller runs 0.1.0 or has its data          START_AS_OLDER_RELEASE
+ * an initial member or a caller is too old, or has no cluster ID    WAIT
  * an initial member is missing, unless a majority is restored       WAIT
  * rule JOIN or NEVER                                                WAIT
  * discovery has no result yet, and waiting does no harm             WAIT
@@ -132,9 +132,7 @@ public final class BootstrapPolicy {
     /** Start as an initial member of a new cluster. */
     BOOTSTRAP,
     /** Start as a new incarnation, and wait to be admitted. */
-    JOIN,
-    /** Start as the first incarnation, the only one that 0.1.0 knows. */
-    START_AS_OLDER_RELEASE
+    JOIN
   }
 
   /** An action, and the reason to show to the operator. */
@@ -147,9 +145,14 @@ public final class BootstrapPolicy {
     if (!inCluster.isEmpty()) {
       return new Decision(Action.JOIN, inCluster + " reported an existing cluster");
     }
-    List<String> older = names(OLDER_RELEASE::equals, List.of(peers.founders(), peers.callers()));
+    List<String> older = older(peers);
     if (!older.isEmpty()) {
-      return new Decision(Action.START_AS_OLDER_RELEASE, older + " may run release 0.1.0");
+      return new Decision(
+          Action.WAIT,
+          ownState(now)
+              + ", and "
+              + older
+              + " run an old release, or have not migrated its data yet: stop all members, then start a majority of those with data with this release");
     }
     List<String> missing = founders(now, state -> !isPresent(state, now.seed()));
     Optional<String> obstacle =
@@ -195,6 +198,11 @@ public final class BootstrapPolicy {
         && names(state -> state == IN_CLUSTER || state == OLDER_RELEASE, all).isEmpty();
   }
 
+  /** Their cluster can admit this member only once it has a leader of this release, and an ID. */
+  private static List<String> older(Peers peers) {
+    return names(OLDER_RELEASE::equals, List.of(peers.founders(), peers.callers()));
+  }
+
   private static boolean isEmpty(BootstrapReport state) {
     return state == READY || state == PREPARING || state == WAITING || state == NOT_RESTORED;
   }
@@ -208,6 +216,7 @@ public final class BootstrapPolicy {
     return forbidden(now.rule()).isEmpty()
         && (now.seed() != Seed.EMPTY || founders(now, OTHER_BACKUP::equals).isEmpty())
         && (now.seed() == Seed.PENDING
+            || !older(now.peers()).isEmpty()
             || searching(now).isPresent()
             || now.ownBackups().isPresent());
   }

@@ -24,7 +24,7 @@ enum BootstrapReport {
   UNCOMMITTED,
   /** It has the data of a cluster that this member can join, even if that data is damaged. */
   IN_CLUSTER,
-  /** It runs 0.1.0, or has data of a cluster without an ID. */
+  /** Its release is rejected, or it has data of 0.1.0 that has no cluster ID yet. */
   OLDER_RELEASE,
   /** It is empty, while this member starts from a backup. */
   NOT_RESTORED,
@@ -39,7 +39,7 @@ enum BootstrapReport {
     if (peer.isUnreachable() && reported != READY && reported != IN_CLUSTER) {
       return UNREACHABLE;
     }
-    return peer.isOlderRelease() ? OLDER_RELEASE : reported;
+    return peer.isUnsupported() ? OLDER_RELEASE : reported;
   }
 
   /**

@@ -1,8 +1,6 @@
 package io.replistore.raft.internal.control.corruption;
 
 import io.replistore.api.cluster.MemberId;
-import io.replistore.api.error.StoreException;
-import io.replistore.core.internal.common.util.Futures;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.wire.CheckCodec.Message;
 import io.replistore.raft.internal.common.wire.PeerCall;
@@ -10,7 +8,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** Sends the messages of the corruption check, in a format that the target understands. */
+/** Sends the messages of the corruption check. */
 final class CheckCalls {
   private static final Duration CALL_TIMEOUT = Duration.ofSeconds(5);
 
@@ -29,18 +27,10 @@ final class CheckCalls {
       if (target.equals(context.members().self())) {
         return CompletableFuture.completedFuture(local.apply(message));
       }
-      return call(target, message)
-          .exceptionallyCompose(failure ->
-              Futures.cause(failure) instanceof StoreException
-                  ? call(target, LegacyChecks.outgoing(message))
-                  : CompletableFuture.failedFuture(failure));
+      return context.calls().call(target, PeerCall.CORRUPTION_CHECK, message, CALL_TIMEOUT);
     } catch (RuntimeException | Error e) {
       // Also when briefly out of memory: a poll that never completes would end all checks.
       return CompletableFuture.failedFuture(e);
     }
-  }
-
-  private CompletableFuture<byte[]> call(MemberId target, Message message) {
-    return context.calls().call(target, PeerCall.CORRUPTION_CHECK, message, CALL_TIMEOUT);
   }
 }

@@ -15,7 +15,6 @@ import io.replistore.raft.internal.common.context.Procedures;
 import io.replistore.raft.internal.common.notes.Notes;
 import io.replistore.raft.internal.common.peers.KnownPeers;
 import io.replistore.raft.internal.common.wire.CheckCodec;
-import io.replistore.raft.internal.common.wire.CheckCodec.Legacy;
 import io.replistore.raft.internal.common.wire.CheckCodec.Message;
 import io.replistore.raft.internal.common.wire.CheckCodec.Progress;
 import io.replistore.raft.internal.common.wire.CheckCodec.Result;
@@ -141,9 +140,7 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
 
   /** Handles a request of the leader or of a member that is due, and returns the response. */
   public byte[] handle(Message message) {
-    if (message instanceof Legacy legacy) {
-      return handleLegacy(legacy.message());
-    }
+
     if (message instanceof Round round) {
       Progress progress = scans.progressOf(round);
       // In this order, because a member ceases to be a witness before its data is replaced.
@@ -156,19 +153,6 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
       var _ = compare();
     }
     return new byte[0];
-  }
-
-  private byte[] handleLegacy(Message message) {
-    if (message instanceof Round round) {
-      Progress progress = scans.progressOf(round);
-      boolean abstains =
-          !standing.isWitness() && LegacyChecks.mayOutvoteOthers(round, members.self());
-      return CheckCodec.encodeLegacy(abstains ? Progress.UNABLE : progress);
-    }
-    return handle(
-        message instanceof Result result
-            ? LegacyChecks.incoming(result, members.self(), standing.isWitness())
-            : message);
   }
 
   private void record(Runnable change) {

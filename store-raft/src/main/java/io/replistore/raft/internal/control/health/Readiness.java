@@ -113,7 +113,10 @@ public final class Readiness {
     /** The voters that respond and have their data. */
     Set<MemberId> withData();
 
-    /** Whether a running voter rejects this member's certificate, cluster name or cluster ID. */
+    /**
+     * Whether a running voter rejects this member's certificate, cluster name or cluster ID, or is
+     * too old.
+     */
     boolean isRejected();
 
     /** Asks the leader. */

@@ -100,8 +100,7 @@ public final class UpgradeClock {
     }
     UpgradeProgress now = progress;
     return Optional.of(
-        new RollbackWindow(
-            version.release(), now.remaining(), now.awaited(), version.missingFeatures()));
+        new RollbackWindow(version.release(), now.remaining(), now.awaited(), List.of()));
   }
 
   public void onRound() {

@@ -1,6 +1,5 @@
 package io.replistore.raft.internal.data.leader;
 
-import io.replistore.api.cluster.MemberId;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.internal.common.time.Backoff;
 import io.replistore.core.internal.common.time.Deadline;
@@ -8,10 +7,8 @@ import io.replistore.core.internal.common.time.OpenRequests;
 import io.replistore.core.internal.common.util.Futures;
 import io.replistore.core.internal.common.value.Outcome;
 import io.replistore.core.time.Ticker;
-import io.replistore.raft.internal.common.context.LeaderTracker;
 import io.replistore.raft.internal.common.context.MemberClock;
 import io.replistore.raft.internal.common.wire.PeerCall;
-import io.replistore.raft.internal.common.wire.RpcCodec;
 import io.replistore.raft.internal.data.propose.Batcher;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,18 +31,11 @@ final class KeepAliveBatcher {
   static final Duration RETRY_DELAY = Duration.ofMillis(100);
 
   private final LeaderRequests requests;
-  private final LeaderTracker leadership;
   private final MemberClock timing;
   private final BiFunction<LeaseId, Duration, CompletableFuture<Outcome>> querySingly;
   private final BiFunction<List<LeaseId>, Duration, CompletableFuture<List<Outcome>>> renewHere;
   private final OpenRequests<KeepAlive> open;
   private final Batcher<KeepAlive> batcher;
-
-  /**
-   * The last term whose leader rejected a batch. An upgrade restarts that leader, which ends the
-   * term.
-   */
-  private volatile long unbatchedTerm = -1;
 
   /**
    * Creates a batcher that is closed together with {@code requests}.
@@ -58,7 +48,7 @@ final class KeepAliveBatcher {
       BiFunction<LeaseId, Duration, CompletableFuture<Outcome>> querySingly,
       BiFunction<List<LeaseId>, Duration, CompletableFuture<List<Outcome>>> renewHere) {
     this.requests = requests;
-    this.leadership = requests.context().leadership();
+
     this.timing = requests.context().timing();
     this.querySingly = querySingly;
     this.renewHere = renewHere;
@@ -90,8 +80,7 @@ final class KeepAliveBatcher {
 
   private void send(List<KeepAlive> batch, Batcher.InFlightBatch inFlight) {
     List<KeepAlive> pending = batch.stream().filter(one -> !one.outcome.isDone()).toList();
-    boolean isBatched = pending.size() > 1 && leadership.view().term() != unbatchedTerm;
-    CompletableFuture<?> sent = isBatched ? sendBatch(pending) : sendSingly(pending);
+    CompletableFuture<?> sent = pending.size() > 1 ? sendBatch(pending) : sendSingly(pending);
     if (sent.isDone()) {
       inFlight.end();
       return;
@@ -117,7 +106,8 @@ final class KeepAliveBatcher {
     return requests
         .query(
             left -> renewHere.apply(ids, left),
-            (leader, left) -> renewAt(leader, ids, left),
+            (leader, left) ->
+                requests.context().calls().call(leader, PeerCall.KEEP_ALIVE_ALL, ids, left),
             last.left())
         .whenComplete((outcomes, failure) -> {
           if (failure != null) {
@@ -127,22 +117,6 @@ final class KeepAliveBatcher {
           } else {
             complete(batch, outcomes);
           }
-        });
-  }
-
-  /** One outcome per lease; none if the leader runs a release without batches. */
-  private CompletableFuture<List<Outcome>> renewAt(
-      MemberId leader, List<LeaseId> ids, Duration timeout) {
-    return requests
-        .context()
-        .calls()
-        .call(leader, PeerCall.KEEP_ALIVE_ALL, ids, timeout)
-        .exceptionallyCompose(failure -> {
-          if (!RpcCodec.Response.Failed.isUnreadable(Futures.cause(failure))) {
-            return CompletableFuture.failedFuture(failure);
-          }
-          unbatchedTerm = leadership.view().term();
-          return CompletableFuture.completedFuture(List.of());
         });
   }
 

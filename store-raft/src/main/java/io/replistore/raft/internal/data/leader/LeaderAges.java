@@ -3,11 +3,9 @@ package io.replistore.raft.internal.data.leader;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.core.internal.common.time.Backoff;
 import io.replistore.core.internal.common.time.RevisionAges;
-import io.replistore.core.internal.common.util.Futures;
 import io.replistore.raft.internal.common.context.LeaderTracker;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.wire.PeerCall;
-import io.replistore.raft.internal.common.wire.RpcCodec;
 
 /**
  * Fetches the ages of revisions from each leader that this member follows. Without the ages, a
@@ -48,7 +46,7 @@ public final class LeaderAges implements AutoCloseable {
     }
   }
 
-  /** Retries until the leader responds. Older releases respond without ages, or with an error. */
+  /** Retries until the leader responds. */
   private void fetch(MemberId leader, LeaderTracker.View view, Backoff delay) {
     if (closed) {
       return;
@@ -64,7 +62,7 @@ public final class LeaderAges implements AutoCloseable {
             .whenComplete((response, failure) -> {
               if (failure == null) {
                 ages.merge(response);
-              } else if (!RpcCodec.Response.Failed.isUnreadable(Futures.cause(failure))) {
+              } else {
                 fetchLater(leader, view, delay);
               }
             });

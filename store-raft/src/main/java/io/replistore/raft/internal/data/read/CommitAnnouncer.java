@@ -85,7 +85,7 @@ public final class CommitAnnouncer {
   }
 
   /** Announces a committed entry now, unless the entry was just announced. Any thread. */
-  public void announce(CommitPoint entry) {
+  private void announce(CommitPoint entry) {
     if (isLeaderOf(entry) && announcedIndex.getAndSet(entry.index()) != entry.index()) {
       Response response = lastResponse;
       for (MemberId other : members.others()) {

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * The last known state of the members' volumes, and the rule that follows from it for the whole
  * cluster.
  *
- * @param reports the last report of each member, including this one. Older releases send none
+ * @param reports the last report of each member, including this one
  * @param silent the members that did not respond to the last exchange
  */
 record ClusterSpace(List<MemberId> voters, List<SpaceReport> reports, Set<MemberId> silent) {

@@ -2,12 +2,10 @@ package io.replistore.raft.internal.data.space;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.cluster.MemberId;
-import io.replistore.core.internal.common.util.Futures;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.context.Retries;
 import io.replistore.raft.internal.common.wire.PeerCall;
-import io.replistore.raft.internal.common.wire.RpcCodec;
 import io.replistore.raft.internal.common.wire.SpaceReport;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -44,8 +42,7 @@ final class SpaceExchange {
    * Sends nothing before the first {@link #round}.
    *
    * @param ownReport returns this member's report for a receiver
-   * @param onLeaderAsked follows each exchange with the leader, also one that has failed: a leader
-   *     of an older release never reports
+   * @param onLeaderAsked follows each exchange with the leader, also one that has failed
    */
   SpaceExchange(
       MemberContext context, Function<MemberId, SpaceReport> ownReport, Runnable onLeaderAsked) {
@@ -103,7 +100,7 @@ final class SpaceExchange {
           (response, failure) -> {
             inFlight.remove(peer);
             if (failure != null) {
-              onFailure(peer, Futures.cause(failure));
+              onFailure(peer);
             } else {
               onReport(response);
               SpaceReport now = ownReport.apply(peer);
@@ -134,14 +131,8 @@ final class SpaceExchange {
     publish();
   }
 
-  private synchronized void onFailure(MemberId peer, Throwable failure) {
-    if (RpcCodec.Response.Failed.isUnreadable(failure)) {
-      // The peer runs an older release, possibly after a rollback.
-      reports.remove(peer);
-      silent.remove(peer);
-    } else {
-      silent.add(peer);
-    }
+  private synchronized void onFailure(MemberId peer) {
+    silent.add(peer);
     publish();
   }
 

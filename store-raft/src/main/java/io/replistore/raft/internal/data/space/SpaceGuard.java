@@ -186,8 +186,8 @@ public final class SpaceGuard {
   }
 
   /**
-   * The same for a forwarded command, whose sender may have just started or run an older release.
-   * Every release retries after a {@link NotLeaderSignal}.
+   * The same for a forwarded command, whose sender may have just started. Every release retries
+   * after a {@link NotLeaderSignal}.
    */
   public Optional<Exception> admitForwarded(Command command) {
     return exchange

@@ -24,10 +24,10 @@ record MessageType(int code, Message request, Message response) {
   /** A follower's request for the leader's commit index. */
   static final int READ_INDEX = 5;
 
-  /** A {@code PeerCalls} request or its response. */
-  static final int LEADER_CALL = 7;
+  /** A request of release 0.1.0, which has no header, and is rejected. */
+  static final int CALL_WITHOUT_HEADER = 7;
 
-  /** The same, prefixed with a {@code MessageHeader}. Older releases do not know this type. */
+  /** A {@code PeerCalls} request or its response, prefixed with a {@code MessageHeader}. */
   static final int CALL_WITH_HEADER = 8;
 
   private static final List<MessageType> ALL =

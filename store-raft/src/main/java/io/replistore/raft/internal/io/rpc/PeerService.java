@@ -5,7 +5,6 @@ import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.core.internal.common.util.Futures;
-import io.replistore.core.internal.store.members.ClusterVersion.Feature;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.context.NotLeaderSignal;
 import io.replistore.raft.internal.common.peers.ListedClusters;
@@ -37,15 +36,9 @@ public final class PeerService {
    * What a handler knows besides the request.
    *
    * @param name the sender's member name
-   * @param header null if the sender runs 0.1.0
    * @param target the member that the sender has addressed
    */
-  public record Sender(
-      String name, @Nullable MessageHeader header, MemberId target, Duration timeout) {
-    public boolean supports(Feature feature) {
-      return header != null && header.version().supports(feature);
-    }
-  }
+  public record Sender(String name, MessageHeader header, MemberId target, Duration timeout) {}
 
   /**
    * A call and its handler, which fails with {@link NotLeaderSignal} if it needs the leader.
@@ -67,10 +60,10 @@ public final class PeerService {
     }
 
     private CompletableFuture<RpcCodec.Response> run(byte[] payload, Sender sender) {
-      boolean isExtended = sender.supports(Feature.EXTENDED_HEALTH);
+
       return handler
           .apply(call.decodeRequest(payload), sender)
-          .thenApply(response -> new RpcCodec.Payload(call.encodeResponse(response, isExtended)))
+          .thenApply(response -> new RpcCodec.Payload(call.encodeResponse(response)))
           .thenApply(encoded -> new RpcCodec.Response.Done(encoded, commit.apply(sender)));
     }
   }
@@ -81,18 +74,14 @@ public final class PeerService {
     handled.forEach(route -> routes.put(route.call(), route));
   }
 
-  /**
-   * Executes a request. The future always completes with a response, which may be an error.
-   *
-   * @param header null if the sender runs 0.1.0
-   */
-  CompletableFuture<byte[]> respond(byte[] request, String sender, @Nullable MessageHeader header) {
+  /** Executes a request. The future always completes with a response, which may be an error. */
+  CompletableFuture<byte[]> respond(byte[] request, String sender, MessageHeader header) {
     return begin(request, sender, header)
         .handle((done, error) -> RpcCodec.encode(done != null ? done : failure(error)));
   }
 
   private CompletableFuture<RpcCodec.Response> begin(
-      byte[] bytes, String sender, @Nullable MessageHeader header) {
+      byte[] bytes, String sender, MessageHeader header) {
     try {
       RpcCodec.Request request = RpcCodec.decodeRequest(bytes);
       boolean isForUs =
@@ -101,7 +90,7 @@ public final class PeerService {
       if (!isForUs) {
         throw new UnavailableException("another member listens on this address");
       }
-      if (header != null && request.call() != PeerCall.REPORT && !listed.accepts(header)) {
+      if (request.call() != PeerCall.REPORT && !listed.accepts(header)) {
         return rejectUnlisted(request, sender, header);
       }
       Route<?, ?> route = routes.get(request.call());

@@ -151,16 +151,10 @@ public final class RaftRequests implements RequestHandler {
 
   @Override
   public Executor executorOf(int type, byte[] body) {
-    return switch (type) {
-      case MessageType.LEADER_CALL -> executorOf(RpcCodec.isUrgent(body, 0));
-      case MessageType.CALL_WITH_HEADER ->
-          executorOf(RpcCodec.isUrgent(body, MessageHeader.LENGTH));
-      default -> executors.raft();
-    };
-  }
-
-  private Executor executorOf(boolean isUrgent) {
-    return isUrgent ? executors.urgent() : executors.serve();
+    if (type != MessageType.CALL_WITH_HEADER) {
+      return executors.raft();
+    }
+    return RpcCodec.isUrgent(body, MessageHeader.LENGTH) ? executors.urgent() : executors.serve();
   }
 
   /** The node does not reorder messages, so entries must arrive in log order. */
@@ -175,7 +169,11 @@ public final class RaftRequests implements RequestHandler {
       reply.reject(CallRejection.isolated(members.self().name()).text());
       return;
     }
-    if (type == MessageType.LEADER_CALL || type == MessageType.CALL_WITH_HEADER) {
+    if (type == MessageType.CALL_WITHOUT_HEADER) {
+      reply.reject(String.valueOf(rejectRelease(reply).getMessage()));
+      return;
+    }
+    if (type == MessageType.CALL_WITH_HEADER) {
       respond(type, body, reply);
       return;
     }
@@ -198,17 +196,6 @@ public final class RaftRequests implements RequestHandler {
 
   /** Responds to a request; a peer with a different cluster ID gets only this member's header. */
   private void respond(int type, byte[] body, Reply reply) {
-    if (type == MessageType.LEADER_CALL) {
-      if (clusterId.own().isCertain()) {
-        reply.reject("the requesting member runs an older release than this cluster allows");
-        return;
-      }
-      CompletableFuture<Void> _ =
-          service
-              .respond(body, reply.requester(), null)
-              .thenAccept(response -> reply.respond(type, response));
-      return;
-    }
     MessageHeader requester;
     try {
       requester = MessageHeader.of(body);
@@ -221,12 +208,23 @@ public final class RaftRequests implements RequestHandler {
       reply.respond(type, peers.own().undecided().before(new byte[0]));
       return;
     }
+    if (!requester.isSupported()) {
+      // With the header, which keeps an empty caller from bootstrapping beside this member's data.
+      byte[] error = PeerService.encode(null, rejectRelease(reply));
+      reply.respond(type, listed.headerFor(requester).before(error));
+      return;
+    }
     CompletableFuture<Void> _ =
         service
             .respond(MessageHeader.rest(body), reply.requester(), requester)
             .thenAccept(
                 response -> reply.respond(type, listed.headerFor(requester).before(response)));
     peers.onRequest(requester);
+  }
+
+  private StoreException rejectRelease(Reply reply) {
+    peers.onUnsupportedCaller(reply.requester());
+    return peers.rejectRelease(reply.requester());
   }
 
   private void handleUnlessClosing(
@@ -248,7 +246,7 @@ public final class RaftRequests implements RequestHandler {
     }
     if (request instanceof RpcRequests.RequestVoteRequest vote
         && vote.getLastLogIndex() == 0
-        && !mayVoteForEmpty(vote)) {
+        && !peers.mayCampaign()) {
       reply.reject("another member has the cluster's data");
       return;
     }
@@ -290,14 +288,6 @@ public final class RaftRequests implements RequestHandler {
               reply.reject(StoreException.describe(Futures.cause(error)));
               return null;
             });
-  }
-
-  private boolean mayVoteForEmpty(RpcRequests.RequestVoteRequest vote) {
-    return members.others().stream()
-        .filter(id -> PeerIds.of(members, id).toString().equals(vote.getServerId()))
-        .findFirst()
-        .map(peers::mayVoteForEmpty)
-        .orElseGet(() -> peers.mayCampaign());
   }
 
   private boolean isForUs(Message request) {

@@ -174,6 +174,10 @@ public final class RaftRpcClient implements RpcClient {
     if (isVote(request) && !known.mayCampaign()) {
       throw new RemotingException("another member has the cluster's data");
     }
+    if (isOfLeaderOrCandidate(request) && known.get(target).isUnsupported()) {
+      // The migration would stop it, and with its vote, its whole cluster.
+      throw new RemotingException("the member's release is rejected");
+    }
     Message message = withOwnFields((Message) request);
     byte[] body = RaftExtensions.encode(message, clusterId.own().id());
     CallListener listener =
@@ -245,6 +249,11 @@ public final class RaftRpcClient implements RpcClient {
         members.self(),
         to.getIp(),
         offer.getMeta().getLastIncludedIndex());
+  }
+
+  private static boolean isOfLeaderOrCandidate(Object request) {
+    return !(request instanceof RpcRequests.ReadIndexRequest
+        || request instanceof RpcRequests.GetFileRequest);
   }
 
   private static boolean isVote(Object request) {

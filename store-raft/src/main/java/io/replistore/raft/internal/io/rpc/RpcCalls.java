@@ -3,7 +3,6 @@ package io.replistore.raft.internal.io.rpc;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.MemberReport;
 import io.replistore.core.internal.common.threads.Tasks;
-import io.replistore.core.internal.store.members.ClusterVersion.Feature;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.context.PeerCalls;
 import io.replistore.raft.internal.common.peers.KnownPeers;
@@ -29,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends requests to other members over the same connections as Raft, each with this member's
- * header. A member on an older release rejects the header, and then gets the request without it.
+ * header. A member whose release is rejected gets only polls, which detect its upgrade.
  *
  * @param known receives the peers' headers
  * @param connections requests fail as unsent while it returns null
@@ -46,14 +45,18 @@ public record RpcCalls(
   @Override
   public CompletableFuture<RpcCodec.Response> send(
       Target target, PeerCall<?, ?> kind, byte[] payload, Duration timeout) {
+    if (kind != PeerCall.REPORT
+        && target.address() == null
+        && known.get(target.id()).isUnsupported()) {
+      return CompletableFuture.completedFuture(rejectRelease(target.id()));
+    }
     Call call = new Call(target, request(target, kind, payload, timeout), timeout);
-    // Reports are polled continuously and always try the header, which detects an upgrade.
-    call.send(kind != PeerCall.REPORT && isOlderRelease(target.id()));
+    call.send();
     return call.future;
   }
 
-  private boolean isOlderRelease(MemberId id) {
-    return known.table().get(id).lacks(Feature.MESSAGE_HEADERS);
+  private RpcCodec.Response rejectRelease(MemberId id) {
+    return new RpcCodec.Response.Failed(known.rejectRelease(id.name()));
   }
 
   @Override
@@ -72,9 +75,11 @@ public record RpcCalls(
     } catch (CallFailedException e) {
       probe.onFailure(e);
     }
-    return probe.response.thenApply(response -> response.map(MessageHeader::of));
+    return probe.response.thenApply(
+        response -> response.map(MessageHeader::of).filter(MessageHeader::isSupported));
   }
 
+  /** Release 0.1.0 does not know the header. */
   private static boolean isHeaderRejection(CallFailedException failure) {
     return failure.isRejection(CallRejection.unknownType(MessageType.CALL_WITH_HEADER));
   }
@@ -164,7 +169,7 @@ public record RpcCalls(
       this.listening = request.call().isUrgent() ? urgent : executor;
     }
 
-    void send(boolean toOlderRelease) {
+    void send() {
       Peers connected = connections.get();
       if (connected == null || (address == null && !members.mayContain(request.target()))) {
         String reason = connected == null ? "not started" : "not a member";
@@ -178,14 +183,12 @@ public record RpcCalls(
         return;
       }
       String target = request.target().name();
-      boolean hasHeader = address != null || !toOlderRelease;
-      int type = hasHeader ? MessageType.CALL_WITH_HEADER : MessageType.LEADER_CALL;
-      byte[] body =
-          hasHeader ? known.own().before(RpcCodec.encode(request)) : RpcCodec.encode(request);
+      int type = MessageType.CALL_WITH_HEADER;
+      byte[] body = known.own().before(RpcCodec.encode(request));
       try {
         if (address != null) {
           connected.callAt(address, type, body, timeout, this);
-        } else if (hasHeader && request.call().isUrgent()) {
+        } else if (request.call().isUrgent()) {
           connected.callUrgently(target, type, body, timeout, this);
         } else {
           connected.call(target, type, body, timeout, this);
@@ -220,9 +223,9 @@ public record RpcCalls(
     }
 
     private void fail(CallFailedException failure) {
-      if (address == null && isHeaderRejection(failure)) {
-        known.onOlderRelease(request.target());
-        send(true);
+      if (isHeaderRejection(failure)) {
+        onUnsupported();
+        future.complete(rejectRelease(request.target()));
         return;
       }
       onMissedResponse();
@@ -233,22 +236,34 @@ public record RpcCalls(
       }
     }
 
+    private void onUnsupported() {
+      if (address == null) {
+        known.onUnsupported(request.target());
+      }
+    }
+
     /** Records that a member did not respond to a status request. */
     private void onMissedResponse() {
-      if (address == null
-          && (request.call() == PeerCall.REPORT || isOlderRelease(request.target()))) {
+      if (address == null && request.call() == PeerCall.REPORT) {
         known.onSilence(request.target());
       }
     }
 
     private void read(int type, byte[] body) {
       try {
-        if (type == MessageType.LEADER_CALL) {
-          future.complete(RpcCodec.decodeResponse(body));
-        } else if (type == MessageType.CALL_WITH_HEADER) {
-          readWithHeader(body);
-        } else {
+        if (type != MessageType.CALL_WITH_HEADER) {
           throw new IOException("unexpected response type");
+        }
+        MessageHeader header = MessageHeader.of(body);
+        byte[] response = MessageHeader.rest(body);
+        if (header.isSupported() || response.length == 0) {
+          read(header, response);
+        } else {
+          onUnsupported();
+          // Any other call was sent before the first poll, and may have had its effect.
+          boolean isPoll = request.call() == PeerCall.REPORT;
+          future.complete(
+              isPoll ? rejectRelease(request.target()) : RpcCodec.decodeResponse(response));
         }
       } catch (IOException | RuntimeException e) {
         onMissedResponse();
@@ -265,10 +280,8 @@ public record RpcCalls(
           : Optional.empty();
     }
 
-    private void readWithHeader(byte[] body) {
-      byte[] response = MessageHeader.rest(body);
+    private void read(MessageHeader header, byte[] response) {
       Optional<MemberReport> report = reportIn(response);
-      MessageHeader header = MessageHeader.of(body);
       Optional<String> rejection =
           address == null || (!isCloneCheck && report.isPresent())
               ? known.onHeader(request.target(), header, report)

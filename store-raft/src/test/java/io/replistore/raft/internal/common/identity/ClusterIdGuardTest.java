@@ -180,7 +180,7 @@ class ClusterIdGuardTest {
     MessageHeader header = new MessageHeader(new ClusterId(NEW, true), true, 1, 0);
     byte[] bytes = header.before(new byte[] {5});
     assertThat(HexFormat.of().formatHex(bytes))
-        .isEqualTo("0103" + "7c0e000000000001" + "00000001" + "0000000000000000" + "05");
+        .isEqualTo("01c7" + "7c0e000000000001" + "00000001" + "0000000000000000" + "05");
     assertThat(MessageHeader.of(bytes)).isEqualTo(header);
     bytes[0] = 2;
     assertThatThrownBy(() -> MessageHeader.of(bytes)).hasMessageContaining("newer release");

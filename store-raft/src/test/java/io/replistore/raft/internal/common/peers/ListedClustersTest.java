@@ -86,10 +86,11 @@ class ListedClustersTest {
   }
 
   @Test
-  void releaseWithoutHeaders_countsAsAClusterWithoutId() {
+  void rejectedRelease_countsAsNoCluster() {
     responses.put("b:1", completedFuture(Optional.empty()));
+    run("c:1", header(0, false, 0));
 
-    assertThat(listed.lookFor(0)).isCompletedWithValue(true);
+    assertThat(listed.lookFor(0)).isCompletedWithValue(false);
   }
 
   @Test

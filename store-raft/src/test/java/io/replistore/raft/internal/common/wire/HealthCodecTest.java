@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 /** Members of different releases read these bytes: changing them changes the protocol. */
 class HealthCodecTest {
   private static final MemberId A = MemberId.of("a");
-  private static final String REPORT = "91e3e9e8e7e654e59190540178";
+  private static final String REPORT = "91e3e9e8e7e654e591084e4f5f5350414345540178";
   private static final MemberReport REPORTED =
       new MemberReport(
           Role.FOLLOWER,
@@ -42,8 +42,8 @@ class HealthCodecTest {
   void encode_news_matchesTheProtocolBytes() {
     ReportResponse response = new ReportResponse(REPORTED, true, false, Optional.empty());
 
-    byte[] bytes = HealthCodec.encode(response, false);
-    assertThat(HexFormat.of().formatHex(bytes)).isEqualTo("91" + REPORT + "54");
+    byte[] bytes = HealthCodec.encode(response);
+    assertThat(HexFormat.of().formatHex(bytes)).isEqualTo("92" + REPORT + "544600");
     assertThat(HealthCodec.decodeResponse(bytes)).isEqualTo(response);
   }
 
@@ -60,11 +60,10 @@ class HealthCodecTest {
     ClusterHealth health =
         new ClusterHealth(A, Optional.of(A), new Term(3), Optional.empty(), List.of(member));
 
-    byte[] bytes = HealthCodec.encode(health, false);
+    byte[] bytes = HealthCodec.encode(health);
     assertThat(HexFormat.of().formatHex(bytes))
-        .isEqualTo("910161e3540161" + "91" + "016103683a3154" + "91e454e1924654" + REPORT);
+        .isEqualTo("920161e3540161" + "91" + "016103683a3154" + "91e454e1924654" + REPORT);
     assertThat(HealthCodec.decodeHealth(bytes)).isEqualTo(health);
-    assertThat(HealthCodec.decodeHealth(HealthCodec.encode(health, true))).isEqualTo(health);
   }
 
   private static ReportResponse stalledWith(Alarm... alarms) {
@@ -83,23 +82,15 @@ class HealthCodecTest {
   }
 
   @Test
-  void encode_forAReleasedVersion_omitsWhatItCannotRead() {
-    byte[] bytes =
-        HealthCodec.encode(stalledWith(Alarm.NO_SPACE, Alarm.CERTIFICATE_EXPIRED), false);
-
-    assertThat(HexFormat.of().formatHex(bytes)).isEqualTo("91" + REPORT + "54");
-  }
-
-  @Test
-  void encode_extended_hasTheStateAndAllAlarms() {
+  void encode_hasTheStateAndAllAlarms() {
     ReportResponse response = stalledWith(Alarm.values());
 
-    assertThat(HealthCodec.decodeResponse(HealthCodec.encode(response, true))).isEqualTo(response);
+    assertThat(HealthCodec.decodeResponse(HealthCodec.encode(response))).isEqualTo(response);
   }
 
   @Test
   void decodeResponse_namesOfALaterRelease_areSkipped() {
-    byte[] known = HealthCodec.encode(stalledWith(Alarm.NO_SPACE, Alarm.NO_BACKUP), true);
+    byte[] known = HealthCodec.encode(stalledWith(Alarm.NO_SPACE, Alarm.NO_BACKUP));
     String later =
         new String(known, ISO_8859_1).replace("STALLED", "UNKNOWN").replace("BACKUP", "FUTURE");
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class PeerCallTest {
@@ -45,12 +44,5 @@ class PeerCallTest {
     assertThat(PeerCall.of(PeerCall.HEALTH.number(), true)).isSameAs(PeerCall.RELAYED_HEALTH);
     assertThat(PeerCall.of(PeerCall.ATTRIBUTES.number(), true)).isSameAs(PeerCall.REVISION_AGES);
     assertThat(PeerCall.REVISION_AGES.encodeRequest(PeerCall.Empty.VALUE)).containsExactly(1);
-  }
-
-  @Test
-  void revisionAges_olderMemberRespondsWithAttributes_areEmpty() {
-    byte[] attributes = PeerCall.ATTRIBUTES.encodeResponse(Map.of("zone", "a"), false);
-
-    assertThat(PeerCall.REVISION_AGES.decodeResponse(attributes)).isEmpty();
   }
 }

@@ -53,7 +53,7 @@ class BootstrapPolicyTest {
           ALL     |EMPTY   |READY READY           |pending      |-         |30|-      |BOOTSTRAP
           ALL     |EMPTY   |READY READY           |pending      |-         |2 |request|BOOTSTRAP
           ALL     |EMPTY   |OLDER_RELEASE         |IN_CLUSTER   |-         |0 |-      |JOIN
-          ALL     |EMPTY   |OLDER_RELEASE         |-            |-         |0 |-      |START_AS_OLDER_RELEASE
+          ALL     |EMPTY   |OLDER_RELEASE         |-            |-         |0 |-      |WAIT
           ALL     |PENDING |PREPARING READY       |-            |-         |9 |-      |WAIT
           ALL     |PENDING |PREPARING UNKNOWN     |-            |-         |99|-      |WAIT
           ALL     |PENDING |PREPARING OTHER_BACKUP|-            |-         |10|-      |READ_BACKUP

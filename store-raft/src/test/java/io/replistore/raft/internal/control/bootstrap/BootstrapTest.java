@@ -363,20 +363,24 @@ class BootstrapTest {
   }
 
   @Test
-  void onOlderRelease_startsAsTheFirstIncarnation() {
+  void onHeader_dataWithoutAClusterId_waitsForTheIdAndJoins() {
     EmptyMember bootstrap = bootstrap(Rule.ALL, 0);
-    bootstrap.onOlderRelease(B);
-    assertThat(decisions).containsExactly(Incarnation.FIRST);
+    bootstrap.onHeader(B, new MessageHeader(ClusterId.NONE, true, 1, 0));
+    assertThat(decisions).isEmpty();
+    assertThat(bootstrap.header().isPreparing()).isTrue();
+
+    bootstrap.onHeader(B, new MessageHeader(new ClusterId(6, true), true, 1, 0));
+    assertThat(decisions).singleElement().matches(one -> one > Incarnation.FIRST);
   }
 
   /** Its peers know it from before its disk loss; alone, it would be a quorum. */
   @Test
-  void onOlderRelease_soleFounder_joinsThePeers() {
-    Members members = new Members("test", A, Map.of(A, "h:1"));
-    bootstrap(members, Rule.ALONE, 0).onOlderRelease(B);
-    assertThat(decisions).containsExactly(Incarnation.FIRST);
-    assertThat(members.founders()).isEmpty();
-    assertThat(members.isVoter()).isFalse();
+  void onUnsupported_soleFounder_waitsWithTheRemedy() {
+    EmptyMember bootstrap = bootstrap(new Members("test", A, Map.of(A, "h:1")), Rule.ALONE, 0);
+    bootstrap.onUnsupported(B);
+
+    assertThat(decisions).isEmpty();
+    assertThat(bootstrap.reason()).get().asString().contains("[b]", "stop all members");
   }
 
   @Test

@@ -79,8 +79,8 @@ final class EmptyMember implements ControlLoop.Round {
     peers.onRequest(header);
   }
 
-  void onOlderRelease(MemberId id) {
-    peers.onOlderRelease(id);
+  void onUnsupported(MemberId id) {
+    peers.onUnsupported(id);
   }
 
   void onSilence(MemberId id) {

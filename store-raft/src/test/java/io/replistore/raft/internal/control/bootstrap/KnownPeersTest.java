@@ -16,7 +16,6 @@ import io.replistore.raft.internal.common.wire.ClusterId;
 import io.replistore.raft.internal.common.wire.MessageHeader;
 import io.replistore.raft.internal.io.memory.MemoryDisk;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,24 +50,32 @@ class KnownPeersTest {
                   new MemberEntry(C, "h:3", true))));
 
   @Test
-  void mayVoteForEmpty_olderMembers_onlyOnceAllOfThemHaveCampaignedWithoutEntries() {
-    peers.onOlderRelease(B);
-    assertThat(peers.mayVoteForEmpty(B)).isTrue();
+  void mayCampaign_emptyBesideARejectedRelease_assumesThatItHasData() {
+    peers.onUnsupported(B);
 
-    peers.onOlderRelease(C);
-    assertThat(peers.mayVoteForEmpty(B)).as("c may have data").isFalse();
-    assertThat(peers.mayVoteForEmpty(C)).isTrue();
-
-    ticker.advance(Duration.ofMinutes(1));
-    assertThat(peers.mayVoteForEmpty(B)).as("c may have data by now").isFalse();
+    assertThat(peers.mayCampaign()).isFalse();
   }
 
-  /** It does not report whether it has entries, but it votes. */
   @Test
-  void withData_memberOfAnOlderRelease_canElectALeader() {
-    peers.onOlderRelease(B);
+  void unsupportedPeers_namesAMemberUntilItStopsOrIsUpgraded() {
+    peers.onUnsupported(B);
+    assertThat(peers.unsupportedPeers().orElseThrow()).startsWith("member b runs");
 
-    assertThat(peers.withData()).containsExactly(B);
+    peers.onSilence(B);
+    assertThat(peers.unsupportedPeers()).isEmpty();
+    assertThat(peers.get(B).isUnsupported()).as("it may restart with that release").isTrue();
+
+    peers.onPolledBy(B, UPGRADED);
+    assertThat(peers.get(B).isUnsupported()).isFalse();
+  }
+
+  @Test
+  void onUnsupportedCaller_countsOnlyWhileThisMemberIsEmpty() {
+    peers.onUnsupportedCaller("b");
+    guard.onCommitted(1);
+    peers.onUnsupportedCaller("c");
+
+    assertThat(members.others()).filteredOn(id -> peers.get(id).isUnsupported()).containsOnly(B);
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.replistore.raft.internal.control.corruption;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.replistore.api.StoreLimits;
 import io.replistore.api.cluster.Alarm;
@@ -19,9 +20,9 @@ import io.replistore.raft.internal.common.context.FakeProcedures;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.notes.FakeNotes;
 import io.replistore.raft.internal.common.wire.CheckCodec;
-import io.replistore.raft.internal.common.wire.CheckCodec.Legacy;
 import io.replistore.raft.internal.common.wire.CheckCodec.Result;
 import io.replistore.raft.internal.common.wire.CheckCodec.Round;
+import io.replistore.raft.internal.common.wire.MalformedMessageException;
 import io.replistore.raft.internal.control.health.FakeHealth;
 import java.time.Duration;
 import java.util.List;
@@ -54,12 +55,19 @@ class OverdueCheckTest {
   private CorruptionCheck check;
   private long rounds;
 
-  private void open(ClusterVersion version, Duration interval) {
+  private void open(Duration interval) {
     List<MemberEntry> voters =
         Stream.of(A, B, C).map(id -> new MemberEntry(id, id.name() + ":1", true)).toList();
     MemberTable table =
         new MemberTable(
-            voters, Set.of(), Optional.empty(), List.of(), 1, Optional.empty(), List.of(), version);
+            voters,
+            Set.of(),
+            Optional.empty(),
+            List.of(),
+            1,
+            Optional.empty(),
+            List.of(),
+            ClusterVersion.CURRENT);
     Runnable _ = context.members.follow(new MemberTableHolder(table));
     context.leadership.follow(B, 1);
     check =
@@ -104,21 +112,20 @@ class OverdueCheckTest {
     check.handle(new Result(round, Set.of(A, B, C), hashes, hashes.keySet()));
   }
 
+  /** Release 0.8.0 repeats a failed request in format 1, and must not get a hash for it. */
   @Test
-  void copy_underAnOlderLeader_withholdsItsHashAgainstOthersUntilVerified() {
-    open(ClusterVersion.V0_3, HOUR);
-    standing.beforeCopy(0);
-    assertThat(stageInLegacyRound(B)).isEqualTo(CheckCodec.Stage.UNABLE);
-    assertThat(stageInLegacyRound(A)).isEqualTo(CheckCodec.Stage.DONE);
+  void requestInFormat1_isRejected() {
+    open(HOUR);
+    byte[] request = CheckCodec.encode(new CheckCodec.Due());
+    request[0]--;
 
-    compare(A, B, C);
-
-    assertThat(stageInLegacyRound(B)).isEqualTo(CheckCodec.Stage.DONE);
+    assertThatThrownBy(() -> CheckCodec.decode(request))
+        .isInstanceOf(MalformedMessageException.class);
   }
 
   @Test
   void resultForDataThatASnapshotIsReplacing_verifiesNothing() {
-    open(ClusterVersion.V0_3, HOUR);
+    open(HOUR);
     standing.beforeCopy(100);
 
     compare(A, B, C);
@@ -126,16 +133,9 @@ class OverdueCheckTest {
     assertThat(standing.isWitness()).isFalse();
   }
 
-  private CheckCodec.Stage stageInLegacyRound(MemberId suspect) {
-    Legacy round = new Legacy(new Round(++rounds, 0, state.store().revision(), 0, Set.of(suspect)));
-    check.handle(round);
-    context.ticker.advance(Duration.ofSeconds(1));
-    return CheckCodec.decodeProgress(check.handle(round)).stage();
-  }
-
   @Test
   void leftOutOrInconclusive_isOverdue_untilVerified() {
-    open(ClusterVersion.CURRENT, HOUR);
+    open(HOUR);
     compare(A, B);
     pass(HOUR);
     compare(B, C);
@@ -152,7 +152,7 @@ class OverdueCheckTest {
 
   @Test
   void anotherMemberIsDown_andLeadersChange_isNotOverdue() {
-    open(ClusterVersion.CURRENT, HOUR);
+    open(HOUR);
     for (int term = 2; term < 8; term++) {
       MemberId leader = term % 2 == 0 ? C : B;
       context.leadership.follow(leader, term);
@@ -164,7 +164,7 @@ class OverdueCheckTest {
 
   @Test
   void longWithoutLeader_isNotOverdueAfterTheElection() {
-    open(ClusterVersion.CURRENT, HOUR);
+    open(HOUR);
     context.leadership.follow(null, 2);
     pass(Duration.ofHours(10));
     context.leadership.follow(C, 3);
@@ -175,7 +175,7 @@ class OverdueCheckTest {
 
   @Test
   void checkIsOff_isNotOverdue() {
-    open(ClusterVersion.CURRENT, Duration.ZERO);
+    open(Duration.ZERO);
     pass(Duration.ofHours(10));
 
     assertThat(isOverdue()).isFalse();

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.raft.internal.common.wire.CheckCodec;
-import io.replistore.raft.internal.common.wire.CheckCodec.Legacy;
 import io.replistore.raft.internal.common.wire.CheckCodec.Result;
 import io.replistore.raft.internal.common.wire.CheckCodec.Round;
 import java.util.HashMap;
@@ -79,29 +78,6 @@ class VerdictTest {
     Result result = Verdict.acceptIfUnanimous(result(voters, hashes, "abcde", copies), ids(voters));
 
     assertThat(Verdict.of(result).kind()).isEqualTo(kind);
-    assertThat(verdictOfOlderRelease(result).kind()).isEqualTo(kind);
-  }
-
-  /** Release 0.3.0 counts every member. */
-  private static Verdict verdictOfOlderRelease(Result sent) {
-    Legacy received = (Legacy) CheckCodec.decode(CheckCodec.encode(LegacyChecks.outgoing(sent)));
-    Result result = (Result) received.message();
-    return Verdict.of(result.withWitnesses(result.hashes().keySet()));
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "121, b, true, DISPUTED",
-    "121, c, true, MINORITY_DIFFERS",
-    "1.1, c, false, INCONCLUSIVE",
-    "111, c, false, CONSISTENT"
-  })
-  void resultOfOlderLeader_neitherOutvotesThisMemberNorVerifiesACopy(
-      String hashes, String self, boolean isWitness, Verdict.Kind kind) {
-    Result received = result("abc", hashes, "b", "abc");
-
-    assertThat(Verdict.of(LegacyChecks.incoming(received, MemberId.of(self), isWitness)).kind())
-        .isEqualTo(kind);
   }
 
   private static Result result(String voters, String hashes, String suspects, String copies) {

@@ -42,7 +42,7 @@ class HealthViewTest {
     HealthView view = FakeHealth.view(context, prober);
     byte[] response =
         HealthCodec.encode(
-            new ReportResponse(FakeHealth.report(7, 5), false, false, Optional.empty()), true);
+            new ReportResponse(FakeHealth.report(7, 5), false, false, Optional.empty()));
     assertThat(prober.poll(B, prober.timeout())).isNotDone();
     fake.calls
         .last()

@@ -47,7 +47,7 @@ class ProberTest {
     assertThat(prober.poll(id, prober.timeout())).isNotDone();
     byte[] response =
         HealthCodec.encode(
-            new ReportResponse(FakeHealth.report(7, 7), false, false, Optional.empty()), true);
+            new ReportResponse(FakeHealth.report(7, 7), false, false, Optional.empty()));
     context
         .calls
         .last()

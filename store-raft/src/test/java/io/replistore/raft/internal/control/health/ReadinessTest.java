@@ -62,7 +62,7 @@ class ReadinessTest {
 
   private void responds(MemberId id, ReportResponse response) {
     var _ = prober.poll(id, prober.timeout());
-    RpcCodec.Payload payload = new RpcCodec.Payload(HealthCodec.encode(response, true));
+    RpcCodec.Payload payload = new RpcCodec.Payload(HealthCodec.encode(response));
     context.calls.last().response().complete(new RpcCodec.Response.Done(payload));
   }
 

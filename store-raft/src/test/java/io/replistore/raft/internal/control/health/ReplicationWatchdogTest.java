@@ -81,8 +81,7 @@ class ReplicationWatchdogTest {
     var _ = prober.poll(B, prober.timeout());
     byte[] response =
         HealthCodec.encode(
-            new ReportResponse(FakeHealth.report(index, index), false, false, Optional.empty()),
-            true);
+            new ReportResponse(FakeHealth.report(index, index), false, false, Optional.empty()));
     calls.last().response().complete(new RpcCodec.Response.Done(new RpcCodec.Payload(response)));
     watchdog.check();
     ticker.advance(time);

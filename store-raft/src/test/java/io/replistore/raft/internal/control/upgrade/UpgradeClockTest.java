@@ -43,7 +43,7 @@ class UpgradeClockTest {
   private static final Duration WEEK = Duration.ofDays(7);
   private static final byte[] REPORT =
       HealthCodec.encode(
-          new ReportResponse(FakeHealth.report(1, 1), false, false, Optional.empty()), true);
+          new ReportResponse(FakeHealth.report(1, 1), false, false, Optional.empty()));
 
   private final FakeContext fake = new FakeContext(new Members("c", A, Map.of(A, "h:1", B, "h:2")));
   private final MemberContext context =

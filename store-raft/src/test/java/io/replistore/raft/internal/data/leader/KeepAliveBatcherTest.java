@@ -79,7 +79,7 @@ class KeepAliveBatcherTest {
   }
 
   private void respond(Outcome... outcomes) {
-    byte[] payload = PeerCall.KEEP_ALIVE_ALL.encodeResponse(List.of(outcomes), false);
+    byte[] payload = PeerCall.KEEP_ALIVE_ALL.encodeResponse(List.of(outcomes));
     calls.last().response().complete(new RpcCodec.Response.Done(new RpcCodec.Payload(payload)));
   }
 
@@ -162,24 +162,6 @@ class KeepAliveBatcherTest {
     respond(renewed(ONE), renewed(TWO));
 
     assertThat(both).allSatisfy(one -> assertThat(one).isCompleted());
-  }
-
-  @Test
-  void leaderOfAnOlderRelease_getsSingleKeepAlivesForTheRestOfItsTerm() {
-    sendBatch(TIMEOUT, TIMEOUT);
-    UnavailableException unknown =
-        new UnavailableException("the leader could not read the request");
-    calls.last().response().complete(new RpcCodec.Response.Failed(unknown));
-    assertThat(sentSingly).containsExactly(ONE, TWO);
-
-    sendBatch(TIMEOUT, TIMEOUT);
-    assertThat(sentSingly).containsExactly(ONE, TWO);
-    assertThat(calls.calls).hasSize(1);
-
-    context.leadership.follow(NEXT, 2);
-    context.ticker.advance(KeepAliveBatcher.HOLD_MAX);
-    sendBatch(TIMEOUT, TIMEOUT);
-    assertThat(calls.calls).hasSize(2);
   }
 
   @Test

@@ -55,7 +55,7 @@ class CommitAnnouncerTest {
     proposeAndApply();
     assertThat(port.reported).containsExactly(FOLLOWER, LEARNER);
 
-    announcer.announce(new CommitPoint(1, 1));
+    announcer.onApplied(new CommitPoint(1, 1));
     ticker.advance(Duration.ofSeconds(1));
     assertThat(port.reported).hasSize(2);
   }
@@ -107,7 +107,7 @@ class CommitAnnouncerTest {
   /** A notice of another term would make followers take this member for that term's leader. */
   @Test
   void notTheLeaderOfTheEntrysTerm_sendsNothing() {
-    announcer.announce(new CommitPoint(1, 2));
+    announcer.onApplied(new CommitPoint(1, 2));
     leadership.stopLeading();
     proposeAndApply();
     ticker.advance(Duration.ofSeconds(1));

@@ -88,7 +88,8 @@ class PeerServiceTest {
   }
 
   private RpcCodec.Response query(byte[] bytes) {
-    return RpcCodec.decodeResponse(service.respond(bytes, "b", null).join());
+    return RpcCodec.decodeResponse(
+        service.respond(bytes, "b", new MessageHeader(ClusterId.NONE, false, 1, 0)).join());
   }
 
   private RpcCodec.Response query(PeerCall<?, ?> kind, byte[] payload) {

@@ -17,10 +17,9 @@ class RaftRequestsThreadsTest extends RaftRequestsFixture {
     RpcCodec.Request peerRequest =
         new RpcCodec.Request("c", members.self(), kind, 1, new RpcCodec.Payload(new byte[9]));
     byte[] body = RpcCodec.encode(peerRequest);
-    Executor executor = requests.executorOf(MessageType.LEADER_CALL, body);
+
     byte[] withHeader = new MessageHeader(new ClusterId(1, true), false, 1, 0).before(body);
-    assertThat(requests.executorOf(MessageType.CALL_WITH_HEADER, withHeader)).isSameAs(executor);
-    return executor;
+    return requests.executorOf(MessageType.CALL_WITH_HEADER, withHeader);
   }
 
   @Test
@@ -32,7 +31,7 @@ class RaftRequestsThreadsTest extends RaftRequestsFixture {
     assertThat(executorOf(PeerCall.REPORT))
         .isSameAs(executorOf(PeerCall.KEEP_ALIVE))
         .isSameAs(executorOf(PeerCall.HEALTH));
-    assertThat(requests.executorOf(MessageType.LEADER_CALL, new byte[3])).isSameAs(others);
+
     assertThat(requests.executorOf(MessageType.CALL_WITH_HEADER, new byte[3])).isSameAs(others);
   }
 

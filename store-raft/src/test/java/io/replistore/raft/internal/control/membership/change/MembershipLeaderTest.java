@@ -129,8 +129,7 @@ class MembershipLeaderTest {
   private void respond(int requested, long index) {
     byte[] response =
         HealthCodec.encode(
-            new ReportResponse(FakeHealth.report(index, index), false, false, Optional.empty()),
-            true);
+            new ReportResponse(FakeHealth.report(index, index), false, false, Optional.empty()));
     calls
         .calls
         .get(requested)
