@@ -79,9 +79,49 @@ class SettingsFileTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
+        PEERS + "\n\n" + A + "\n" + B,
+        PEERS + "\n# the members\n" + A + ",\n" + B,
+        "replistore.peers:\n\na: 127.0.0.1:1\nb: 127.0.0.1:2",
+        "replistore.join=\n\n" + B
+      })
+  void membersAtADistanceFromTheirEmptyList_areRejected(String text) {
+    assertThatThrownBy(() -> read(text))
+        .isInstanceOf(InvalidConfigException.class)
+        .hasMessageContainingAll("line 3 of", "remove the list if it is empty");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        PEERS + A + "\\\n," + B,
+        PEERS + A + ",b=127.0.\\\n0.1\\\n:2",
+        "# two files, concatenated\n\uFEFFexport REPLISTORE_PEERS=" + A + "," + B
+      })
+  void unusualButValidList_isReadWhole(String text) throws IOException {
+    assertThat(read(text).peers()).hasSize(2);
+  }
+
+  @Test
+  void latin1_isHarmless_exceptInAPropertyOfTheStore() throws IOException {
+    Path file = folder.resolve("application.properties");
+    RaftStoreConfig.Builder builder =
+        RaftStoreConfig.builder().clusterName("orders").self("a").dataDirectory(folder);
+    String text = "# café\ngröße=Ü\\\n  ß\n" + PEERS + A + "," + B + "\n";
+
+    Files.writeString(file, text, StandardCharsets.ISO_8859_1);
+    assertThat(builder.settings(file).build().peers()).hasSize(2);
+
+    Files.writeString(file, text + "replistore.data-directory=é", StandardCharsets.ISO_8859_1);
+    assertThatThrownBy(() -> builder.settings(file)).hasMessageContaining("is not in UTF-8");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
         PEERS + A + ",\ndb.address=127.0.0.1:5432",
         PEERS + A + "\ndb=127.0.0.1:5432",
-        PEERS + "\n\nlisten=127.0.0.1:8080",
+        PEERS + "\n\nserver.listen=127.0.0.1:8080",
+        "replistore.also-bind=\n\nlisten=127.0.0.1:8080",
         PEERS + "\ndb.primary=db1:5432\ndb.replica=db2:5432",
         "replistore.join=\n\n# the web server\nport:8080",
         "REPLISTORE_PEERS=\n\n# the cache\nREDIS_URL=redis://localhost:6379",

@@ -17,8 +17,9 @@ final class SettingsLines {
   /** A property as it is written, with the lines that continue it. */
   record Line(String name, String text, String place) {}
 
+  /** Files that were concatenated have a byte order mark at the start of a later line. */
   private static final Pattern OWN =
-      Pattern.compile("(?i)(?:export )?+\\P{ASCII}*+\\h*+(replistore[._][^\\s=:]*+)");
+      Pattern.compile("(?i)\\P{ASCII}*+(?:export )?+\\h*+(replistore[._][^\\s=:]*+)");
 
   /** A section of YAML, JSON or INI, a quoted name, or a statement of a script. */
   private static final Pattern FOREIGN =
@@ -27,7 +28,8 @@ final class SettingsLines {
 
   /** Starts with {@code name=host:port}, {@code host:port} or a URL. */
   private static final Pattern ITEM =
-      Pattern.compile("[-,\"\\h]*+(?:[\\w-]++[=:]\\h*+|\\w++://)?[\\w.:\\[\\]-]+:\\d+\\b");
+      Pattern.compile(
+          "[-,\"\\h]*+(?:(?<member>[\\w-]++)[=:]\\h*+|\\w++://)?[\\w.:\\[\\]-]+:\\d+\\b");
 
   private final Path file;
   private final List<String> lines;
@@ -84,7 +86,7 @@ final class SettingsLines {
   private void requireComplete(String name, int first, int last) {
     if (last > first
         && !lines.get(first).matches(".*[,=:\\h]\\\\")
-        && !lines.get(first + 1).isBlank()
+        && lines.get(first + 1).matches("\\h*+(#|[\\w.-]++\\h*+[=:]).*")
         && !isIndented(first + 1, first)) {
       throw invalid(
           name,
@@ -92,27 +94,29 @@ final class SettingsLines {
           "ends with a backslash, which makes the next line part of its value; remove the backslash, or double it if it ends a path");
     }
     int next = next(last + 1);
-    boolean isList =
-        Options.named(name).filter(option -> option.format() == Format.LIST).isPresent();
-    if (isList && next < lines.size() && isItem(next, first, last)) {
+    Option<?> list = Options.named(name).filter(one -> one.format() == Format.LIST).orElse(null);
+    if (list != null && next < lines.size() && isItem(list, next, first, last)) {
       throw invalid(
           name,
           next,
-          "seems to continue without a backslash; end each line of the list but the last with ,\\ or, if this line is no item, unindent it, put a blank line before it, and remove any comma that ends the list");
+          "seems to continue without a backslash; end each line of the list but the last with ,\\ or, if this line is no item, unindent it, remove any comma that ends the list, and remove the list if it is empty");
     }
   }
 
   /** Whether the line {@code index} continues the list from {@code first} to {@code last}. */
-  private boolean isItem(int index, int first, int last) {
+  private boolean isItem(Option<?> list, int index, int first, int last) {
     String line = lines.get(index).strip();
     String end = lines.get(last).strip();
-    // An empty value means unset, so the application's own address may follow at a distance.
+    Matcher item = ITEM.matcher(line);
+    boolean isAddress = item.lookingAt();
+    // An empty value means unset, so the application's own address may follow at a distance. One
+    // that looks like a member is rejected even there, because a missed member splits the cluster.
+    boolean isMember = isAddress && list.has(Option.Trait.MAP) && item.group("member") != null;
     boolean isOpen =
         end.matches(".*[,\\\\]")
             || line.matches("[-,].*")
-            || (end.matches(".*[=:]") && index == last + 1);
-    return !OWN.matcher(line).lookingAt()
-        && (isIndented(index, first) || (isOpen && ITEM.matcher(line).lookingAt()));
+            || (end.matches(".*[=:]") && (index == last + 1 || isMember));
+    return !OWN.matcher(line).lookingAt() && (isIndented(index, first) || (isOpen && isAddress));
   }
 
   /** The first line from {@code index} that is neither blank nor a comment. */
