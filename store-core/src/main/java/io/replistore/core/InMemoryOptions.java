@@ -2,9 +2,9 @@ package io.replistore.core;
 
 import io.replistore.api.StoreLimits;
 import io.replistore.api.coordination.SessionOptions;
+import io.replistore.api.internal.Timeouts;
 import io.replistore.api.maintenance.AutoCompaction;
 import io.replistore.core.internal.common.memory.MemoryBudget;
-import io.replistore.core.internal.common.settings.Options;
 import io.replistore.core.internal.frontend.StoreSettings;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
@@ -52,9 +52,9 @@ public record InMemoryOptions(
       new InMemoryOptions(
           Optional.empty(),
           StoreLimits.builder().leaseTtlMin(Duration.ofMillis(1)).build(),
-          Options.HISTORY.byDefault().orElseThrow(),
+          AutoCompaction.nearQuota(),
           OptionalLong.empty(),
-          Options.SESSION_TTL.byDefault().orElseThrow(),
+          SessionOptions.DEFAULT.ttl(),
           Optional.empty());
 
   /**
@@ -113,7 +113,7 @@ public record InMemoryOptions(
   StoreSettings settings() {
     return new StoreSettings(
         limits,
-        StoreSettings.REQUEST_TIMEOUT_DEFAULT,
+        Timeouts.REQUEST_DEFAULT,
         sessionTtl,
         sessionSafetyMargin,
         MemoryBudget.onHeap(memoryBytes));

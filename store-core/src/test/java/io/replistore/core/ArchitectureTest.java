@@ -17,8 +17,6 @@ import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.internal.Log;
-import io.replistore.core.internal.common.settings.Option;
-import io.replistore.core.internal.common.settings.Options;
 import java.io.File;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -249,12 +247,8 @@ class ArchitectureTest {
         noClasses()
             .that(resideOutsideOfPackages(COMMON + ".."))
             .should()
-            .dependOnClassesThat(
-                resideInAnyPackage(COMMON + ".settings..", COMMON + ".tls..")
-                    // The declarations, for their defaults.
-                    .and(
-                        DescribedPredicate.not(
-                            JavaClass.Predicates.belongToAnyOf(Option.class, Options.class)))),
+            .dependOnClassesThat()
+            .resideInAnyPackage(COMMON + ".settings..", COMMON + ".tls.."),
         Violation.dependency(ENGINE, COMMON + ".settings"));
   }
 

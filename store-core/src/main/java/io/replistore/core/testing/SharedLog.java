@@ -9,6 +9,7 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.NoLeaderException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.internal.Timeouts;
 import io.replistore.api.kv.DeleteOptions;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.PutOptions;
@@ -88,7 +89,7 @@ final class SharedLog implements AutoCloseable {
     StoreSettings settings =
         new StoreSettings(
             options.limits(),
-            StoreSettings.REQUEST_TIMEOUT_DEFAULT,
+            Timeouts.REQUEST_DEFAULT,
             options.sessionTtl(),
             options.sessionSafetyMargin(),
             MemoryBudget.onHeap(options.memoryBytes()));

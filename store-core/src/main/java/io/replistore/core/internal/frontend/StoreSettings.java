@@ -4,8 +4,8 @@ import io.replistore.api.StoreLimits;
 import io.replistore.api.coordination.SessionOptions;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.internal.MessageText;
+import io.replistore.api.internal.Timeouts;
 import io.replistore.core.internal.common.memory.MemoryBudget;
-import io.replistore.core.internal.common.settings.Options;
 import io.replistore.core.internal.recipes.session.SafetyMargins;
 import java.time.Duration;
 import java.util.Optional;
@@ -21,9 +21,6 @@ public record StoreSettings(
     Duration sessionTtl,
     Optional<Duration> sessionSafetyMargin,
     MemoryBudget memory) {
-  public static final Duration REQUEST_TIMEOUT_DEFAULT =
-      Options.REQUEST_TIMEOUT.byDefault().orElseThrow();
-
   public StoreSettings {
     checkSessionTtl(sessionTtl, limits);
     sessionSafetyMargin.ifPresent(margin -> SafetyMargins.checkDefault(margin, sessionTtl, limits));
@@ -31,7 +28,7 @@ public record StoreSettings(
 
   /** With the default timeout and session. */
   public StoreSettings(StoreLimits limits, MemoryBudget memory) {
-    this(limits, REQUEST_TIMEOUT_DEFAULT, SessionOptions.DEFAULT.ttl(), Optional.empty(), memory);
+    this(limits, Timeouts.REQUEST_DEFAULT, SessionOptions.DEFAULT.ttl(), Optional.empty(), memory);
   }
 
   /** The options of the default session, and of sessions that set none. */

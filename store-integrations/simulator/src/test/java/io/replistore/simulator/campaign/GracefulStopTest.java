@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.StoreLimits;
 import io.replistore.api.cluster.MemberId;
+import io.replistore.api.internal.Timeouts;
 import io.replistore.client.internal.Client;
 import io.replistore.client.internal.transport.Target;
 import io.replistore.core.NeedsProcesses;
@@ -134,7 +135,7 @@ class GracefulStopTest {
     StoreSettings settings =
         new StoreSettings(
             StoreLimits.builder().build(),
-            StoreSettings.REQUEST_TIMEOUT_DEFAULT,
+            Timeouts.REQUEST_DEFAULT,
             Duration.ofSeconds(15),
             Optional.empty(),
             MemoryBudget.onHeap(OptionalLong.empty()));

@@ -1,6 +1,7 @@
 package io.replistore.simulator.campaign;
 
 import io.replistore.api.StoreLimits;
+import io.replistore.api.internal.Timeouts;
 import io.replistore.api.maintenance.AutoCompaction;
 import io.replistore.core.internal.common.memory.MemoryBudget;
 import io.replistore.core.internal.frontend.StoreSettings;
@@ -127,7 +128,7 @@ record Tuning(
   StoreSettings ofClient() {
     return new StoreSettings(
         limits,
-        StoreSettings.REQUEST_TIMEOUT_DEFAULT,
+        Timeouts.REQUEST_DEFAULT,
         sessionTtl(),
         sessionSafetyMargin(),
         MemoryBudget.onHeap(OptionalLong.empty()));

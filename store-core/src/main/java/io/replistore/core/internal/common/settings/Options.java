@@ -18,6 +18,7 @@ import static java.time.Duration.ofSeconds;
 
 import io.replistore.api.StoreLimits;
 import io.replistore.api.coordination.SessionOptions;
+import io.replistore.api.internal.Timeouts;
 import io.replistore.api.maintenance.AutoCompaction;
 import java.time.Duration;
 import java.util.Optional;
@@ -69,7 +70,7 @@ public final class Options {
   // Timeouts and reads
   public static final Option<Duration> REQUEST_TIMEOUT =
       ALL.add("request-timeout", TIMEOUT)
-          .byDefault(ofSeconds(5))
+          .byDefault(Timeouts.REQUEST_DEFAULT)
           .between(ofMillis(1), ofDays(1))
           .on(RAFT, CLIENT)
           .means("Timeout for requests to the store.");
