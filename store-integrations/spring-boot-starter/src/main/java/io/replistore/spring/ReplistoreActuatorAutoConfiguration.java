@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.config.MeterFilter;
 import io.micrometer.observation.ObservationRegistry;
 import io.replistore.api.ReplicatedStore;
+import io.replistore.core.internal.common.settings.Settings;
 import io.replistore.micrometer.ReplistoreMetrics;
 import io.replistore.micrometer.ReplistoreObservations;
 import io.replistore.micrometer.internal.JobMeters;
@@ -21,6 +22,7 @@ import io.replistore.spring.internal.config.StorePropertySource;
 import io.replistore.spring.internal.jobs.JobLifecycle;
 import io.replistore.spring.internal.jobs.Jobs;
 import io.replistore.spring.internal.properties.ConditionalOnStore;
+import io.replistore.spring.internal.properties.PropertiesReport;
 import io.replistore.spring.internal.properties.Switch;
 import io.replistore.spring.internal.store.StoreFactory;
 import java.util.stream.Stream;
@@ -33,6 +35,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
+import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
@@ -115,7 +118,13 @@ public class ReplistoreActuatorAutoConfiguration {
       return new ClientExtension(new AdminAccess(store, environment, functions));
     }
 
-    /** For {@code env}, which can be configured to show all values. */
+    @Bean
+    @ConfigurationProperties("replistore")
+    PropertiesReport replistoreProperties(Settings settings) {
+      return PropertiesReport.of(settings);
+    }
+
+    /** For {@code env} and {@code configprops}, which can be configured to show all values. */
     @Bean
     @ConditionalOnStore(with = Switch.CLIENT)
     static SanitizingFunction replistorePasswordSanitizer() {

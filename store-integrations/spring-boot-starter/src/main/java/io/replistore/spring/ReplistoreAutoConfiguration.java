@@ -119,7 +119,7 @@ public class ReplistoreAutoConfiguration {
     }
 
     @Bean
-    Settings replistoreSettings(Environment environment, ResourceLoader loader) {
+    Settings replistoreWrittenProperties(Environment environment, ResourceLoader loader) {
       Settings settings = PropertyReader.read(environment);
       String gateway =
           ServiceOptions.gatewayEnabledBy(settings::find).map(Option::property).orElse(null);

@@ -35,9 +35,12 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.actuate.context.properties.ConfigurationPropertiesReportEndpoint;
 import org.springframework.boot.actuate.endpoint.SanitizingFunction;
 import org.springframework.boot.actuate.endpoint.Show;
 import org.springframework.boot.actuate.env.EnvironmentEndpoint;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.autoconfigure.context.ConfigurationPropertiesAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -167,13 +170,44 @@ class ClientModeTest {
         .withPropertyValues("replistore.client.user=shop", "replistore.client.password=hunter2")
         .run(context -> {
           List<SanitizingFunction> functions = List.of(context.getBean(SanitizingFunction.class));
+          var beans = new ConfigurationPropertiesReportEndpoint(functions, Show.ALWAYS);
+          beans.setApplicationContext(context);
           var environment =
               new EnvironmentEndpoint(context.getEnvironment(), functions, Show.ALWAYS);
 
-          assertThat(new ObjectMapper().writeValueAsString(environment.environment("replistore.*")))
-              .contains("shop")
-              .doesNotContain("hunter2");
+          for (Object report :
+              List.of(
+                  beans.configurationPropertiesWithPrefix("replistore"),
+                  environment.environment("replistore.*"))) {
+            assertThat(new ObjectMapper().writeValueAsString(report))
+                .contains("shop")
+                .doesNotContain("hunter2");
+          }
         });
+  }
+
+  @Test
+  void configprops_showsValuesAndDefaults_bySection() {
+    client()
+        .withConfiguration(AutoConfigurations.of(ConfigurationPropertiesAutoConfiguration.class))
+        .withPropertyValues("replistore.session-ttl=20s", "replistore.elections=a,b")
+        .run(context -> {
+          var beans = new ConfigurationPropertiesReportEndpoint(List.of(), Show.ALWAYS);
+          beans.setApplicationContext(context);
+          Object report = beans.configurationPropertiesWithPrefix("replistore");
+
+          assertThat(new ObjectMapper().writeValueAsString(report))
+              .contains("\"sessionTtl\":\"PT20S\"", "\"requestTimeout\":\"PT5S\"")
+              .contains("\"elections\":[\"a\",\"b\"]", "\"config\":{\"failFast\":true");
+        });
+  }
+
+  /** The name that an application's own class {@code ReplistoreSettings} gets. */
+  @Test
+  void ownBeanNamedReplistoreSettings_isNoConflict() {
+    client()
+        .withBean("replistoreSettings", String.class, () -> "own")
+        .run(context -> assertThat(context).hasSingleBean(ReplicatedStore.class));
   }
 
   @Test

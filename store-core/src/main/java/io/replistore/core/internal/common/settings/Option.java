@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
  */
 public final class Option<T> {
   static final String PREFIX = "replistore.";
+  private static final Pattern HYPHEN = Pattern.compile("-(.)");
 
   /** The exceptions from the usual way to read a property. */
   public enum Trait {
@@ -54,11 +55,13 @@ public final class Option<T> {
   Option(String name, Format<T> format) {
     this.property = PREFIX + name;
     this.format = format;
-    this.method =
-        Pattern.compile("-(.)")
-            .matcher(name.substring(name.lastIndexOf('.') + 1))
-            .replaceAll(word -> word.group(1).toUpperCase(Locale.ROOT));
+    this.method = camelCase(name.substring(name.lastIndexOf('.') + 1));
     this.errorNames = List.of(method);
+  }
+
+  /** {@code catchUpTimeout} for {@code catch-up-timeout}. */
+  public static String camelCase(String name) {
+    return HYPHEN.matcher(name).replaceAll(word -> word.group(1).toUpperCase(Locale.ROOT));
   }
 
   /** What an IDE shows for the property. */
