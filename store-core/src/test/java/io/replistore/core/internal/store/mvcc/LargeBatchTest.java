@@ -5,20 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
-import io.replistore.api.cluster.MemberId;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.internal.store.codec.LeaseCodec;
-import io.replistore.core.internal.store.members.MemberEntry;
-import io.replistore.core.internal.store.members.MemberTable;
 import io.replistore.core.internal.store.mvcc.read.EntryCursor;
 import io.replistore.core.internal.store.storage.StorageIterator;
 import io.replistore.core.internal.store.storage.StorageSnapshot;
 import io.replistore.core.internal.store.storage.Table;
 import io.replistore.core.internal.store.storage.memory.InMemoryStorage;
 import java.util.HexFormat;
-import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -130,23 +124,6 @@ class LargeBatchTest {
       assertThat(count()).isEqualTo(KEYS - 1);
     });
     assertThat(count()).isLessThan(KEYS / 2);
-  }
-
-  /** Release 0.1.0 could still open the directory, and does not support parts. */
-  @Test
-  void cluster_hasNoId_nothingIsWrittenBeforeTheCommit() {
-    MemberEntry member = new MemberEntry(MemberId.of("a"), "h:1", true);
-    for (long clusterId : List.of(0L, 5L)) {
-      MemberTable table =
-          new MemberTable(List.of(member), Set.of(), Optional.empty(), List.of(), clusterId);
-      change(writer -> writer.putMembers(table));
-      fill();
-      int commits = storage.commits();
-      change(writer -> {
-        large(writer);
-        assertThat(storage.commits() > commits).isEqualTo(clusterId != 0);
-      });
-    }
   }
 
   private long count() {

@@ -77,7 +77,7 @@ public final class SettingsReporter {
     isLeaving = leaves;
   }
 
-  /** From now on, this instance asks to be a learner. Leaders of 0.2.0 understand that too. */
+  /** From now on, this instance asks to be a learner. */
   public void yieldVote() {
     isYielding = true;
   }
