@@ -39,7 +39,7 @@ class KeyTtlTest {
   }
 
   @Test
-  void txn_releaseOfAMemberIsUnknown_usesOrdinaryLeases() {
+  void txn_clusterHasBootstrappedWithoutOneMember_leavesOneLeasePerKey() {
     try (TcpCluster cluster = new TcpCluster(root, 3, o -> o)) {
       cluster.bootstrap(List.of("a", "b"));
       ReplicatedStore store = cluster.get("b");
@@ -52,7 +52,7 @@ class KeyTtlTest {
       store.kv().touch("x", o -> o);
 
       assertThat(store.kv().get("x").find().orElseThrow().lease()).isNotEqualTo(first);
-      assertThat(cluster.directory("b").resolve("IDENTITY")).content().startsWith("format=2");
+      assertThat(store.leases().list().leases()).hasSize(2);
       await().atMost(TTL.plusSeconds(2)).until(() -> !store.kv().get("x").exists());
       assertThat(store.kv().get("y").exists()).isTrue();
       await().atMost(TTL.plusSeconds(2)).until(() -> !store.kv().get("y").exists());
