@@ -18,8 +18,9 @@ import java.util.Optional;
  * version.
  *
  * <p>Leases restart with their full TTL. What members of the old cluster held is not restored:
- * locks, permits, candidacies, claims on queue items, participation in a barrier, and
- * registrations; nor are leases that have no keys left.
+ * locks, permits, candidacies, claims on queue items, participation in a barrier, and service
+ * registrations; nor are leases that have no keys left. Ephemeral keys are restored, and expire
+ * with their leases.
  *
  * @param atRevision the revision at which to restore; empty for that of the backup
  * @param withHeld whether to also restore what members of the old cluster held

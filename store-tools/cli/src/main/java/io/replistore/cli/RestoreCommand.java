@@ -27,7 +27,8 @@ import picocli.CommandLine.Parameters;
       "Restores a backup into the empty data directory of a member of a new cluster.",
       "Run this for every initial member, with the same backup and options, then start the"
           + " members. If it fails, run it again: a partially restored directory is never opened.",
-      "Leases restart with their full TTL. Locks, claims and registrations are dropped.",
+      "Leases restart with their full TTL. Locks, claims and service registrations are dropped."
+          + " Ephemeral keys are kept.",
       "Also restores a snapshot of etcd 3.4 to 3.7, with all leases, users and roles. It may be compressed with gzip or zip."
     })
 @SuppressWarnings("NullAway.Init") // picocli injects the annotated fields.
@@ -73,7 +74,9 @@ final class RestoreCommand implements Callable<Integer> {
       description = "Restore the state at this revision.")
   private @Nullable Long revision;
 
-  @Option(names = "--everything", description = "Also restore locks, claims and registrations.")
+  @Option(
+      names = "--everything",
+      description = "Also restore locks, claims and service registrations.")
   private boolean everything;
 
   @Option(
