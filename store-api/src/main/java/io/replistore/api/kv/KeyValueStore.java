@@ -197,7 +197,8 @@ public interface KeyValueStore {
 
   /**
    * Deletes all keys in a range in one revision. If there is no key in the range, no revision is
-   * created. All other writes wait meanwhile, so consider {@link #deleteInSteps} for a large range.
+   * created. All other writes and linearizable reads wait meanwhile, so consider {@link
+   * #deleteInSteps} for a large range.
    *
    * @throws ResponseTooLargeException if the options ask for the deleted entries, and these are
    *     larger than {@link io.replistore.api.StoreLimits#responseBytesMax()}; nothing is deleted
@@ -206,10 +207,10 @@ public interface KeyValueStore {
   DeleteResult delete(KeyRange range, UnaryOperator<DeleteOptions> options);
 
   /**
-   * Deletes a range in key order with many small deletes, so that other writes continue. Each step
-   * has its own revision and request timeout, and covers at most 1,000 keys, as of the read that
-   * precedes it. Keys that are created during the call may or may not be deleted. To stop the call,
-   * interrupt its thread.
+   * Deletes a range in key order with many small deletes, so that other requests continue. Each
+   * step has its own revision and request timeout, and covers at most 1,000 keys, as of the read
+   * that precedes it. Keys that are created during the call may or may not be deleted. To stop the
+   * call, interrupt its thread.
    *
    * @return the total number of deleted keys, and the revision of the last step
    * @throws IndeterminateException if the call fails or is interrupted after it has deleted keys.
