@@ -179,8 +179,9 @@ public final class ClusterIdGuard {
       return false;
     }
     boolean isEmpty = present.isEmpty();
-    if (!isEmpty && own.id() == 0 && ClusterId.isOfNewCluster(theirs)) {
+    if (!isEmpty && !ClusterId.isOfNewCluster(own.id()) && ClusterId.isOfNewCluster(theirs)) {
       // An older release wrote this log, and the other members have since bootstrapped again.
+      // The log has committed entries even while the ID of its migration is uncertain.
       return false;
     }
     if (request instanceof InstallSnapshotRequest) {

@@ -149,7 +149,7 @@ public record MessageHeader(
   private boolean isNewerThan(MessageHeader other) {
     return clusterId.isCertain()
         && ClusterId.isOfNewCluster(clusterId.id())
-        && other.clusterId.id() == 0
+        && !ClusterId.isOfNewCluster(other.clusterId.id())
         && other.hasEntries;
   }
 }

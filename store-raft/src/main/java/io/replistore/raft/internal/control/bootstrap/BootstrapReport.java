@@ -3,6 +3,7 @@ package io.replistore.raft.internal.control.bootstrap;
 import io.replistore.raft.internal.common.identity.BaseIds;
 import io.replistore.raft.internal.common.peers.PeerState;
 import io.replistore.raft.internal.common.peers.Responses;
+import io.replistore.raft.internal.common.wire.ClusterId;
 import io.replistore.raft.internal.common.wire.MessageHeader;
 
 /**
@@ -24,7 +25,7 @@ enum BootstrapReport {
   UNCOMMITTED,
   /** It has the data of a cluster that this member can join, even if that data is damaged. */
   IN_CLUSTER,
-  /** Its release is rejected, or it has data of 0.1.0 that has no cluster ID yet. */
+  /** Its release is rejected, or it has data of 0.1.0 that has no committed cluster ID yet. */
   OLDER_RELEASE,
   /** It is empty, while this member starts from a backup. */
   NOT_RESTORED,
@@ -65,7 +66,7 @@ enum BootstrapReport {
     if (!isSameBase) {
       return header.base() == 0 && state.isWithoutData() ? NOT_RESTORED : OTHER_BACKUP;
     }
-    if (state.mayHaveData() && header.clusterId().id() == 0) {
+    if (state.mayHaveData() && !ClusterId.isOfNewCluster(header.clusterId().id())) {
       return OLDER_RELEASE;
     }
     return state.isWithoutData() || wasEmpty ? READY : UNCOMMITTED;

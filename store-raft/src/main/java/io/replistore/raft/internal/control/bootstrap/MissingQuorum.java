@@ -59,7 +59,7 @@ public final class MissingQuorum {
   /** A cluster turned up between this member's first log entry and its commit. */
   private Optional<String> unfinishedBootstrap() {
     ClusterId own = peers.own().clusterId();
-    if (own.isCertain() || own.id() == 0 || !peers.own().hasEntries()) {
+    if (own.isCertain() || !ClusterId.isOfNewCluster(own.id()) || !peers.own().hasEntries()) {
       return Optional.empty();
     }
     return members.others().stream()

@@ -169,6 +169,20 @@ class ClusterIdGuardTest {
     assertThat(guard.offer()).isEqualTo(UPGRADED);
   }
 
+  /** The member has stopped before it learned whether the migration was committed. */
+  @Test
+  void dataOfAnOlderRelease_withAnUncommittedId_stillRejectsANewCluster() {
+    terms.addAll(List.of(1L, 1L));
+    long offered = open(true).offer();
+
+    ClusterIdGuard guard = open(true);
+    for (Message request : List.of(vote(), append(2, 1, 3), append(0, 0, 3))) {
+      assertThat(admits(guard, request, NEW)).isFalse();
+    }
+    assertStored(offered);
+    assertThat(admits(guard, append(2, 1, 3), UPGRADED)).as("the next leader's offer").isTrue();
+  }
+
   /** Members of different releases read these bytes: changing them changes the protocol. */
   @Test
   void encode_matchesTheProtocolBytes() {
@@ -191,6 +205,7 @@ class ClusterIdGuardTest {
     MessageHeader bootstrapped = new MessageHeader(new ClusterId(NEW, true), true, 1, 0);
     MessageHeader upgraded = new MessageHeader(new ClusterId(UPGRADED, true), true, 1, 0);
     MessageHeader older = new MessageHeader(ClusterId.NONE, true, 1, 0);
+    MessageHeader migrating = new MessageHeader(new ClusterId(UPGRADED + 2, false), true, 1, 0);
     MessageHeader empty = new MessageHeader(new ClusterId(OTHER, false), false, 1, 0);
 
     assertThat(bootstrapped.isOtherClusterThan(upgraded)).isTrue();
@@ -199,5 +214,7 @@ class ClusterIdGuardTest {
     assertThat(bootstrapped.isOtherClusterThan(bootstrapped)).isFalse();
     assertThat(bootstrapped.isOtherClusterThan(empty)).isFalse();
     assertThat(upgraded.isOtherClusterThan(older)).isFalse();
+    assertThat(bootstrapped.isOtherClusterThan(migrating)).isTrue();
+    assertThat(upgraded.isOtherClusterThan(migrating)).isFalse();
   }
 }

@@ -373,6 +373,15 @@ class BootstrapTest {
     assertThat(decisions).singleElement().matches(one -> one > Incarnation.FIRST);
   }
 
+  @Test
+  void onHeader_soleFounderIsCalledDuringTheMigration_waits() {
+    EmptyMember bootstrap = bootstrap(new Members("test", A, Map.of(A, "h:1")), Rule.ALONE, 0);
+    bootstrap.onHeader(B, new MessageHeader(new ClusterId(6, false), true, 1, 0));
+
+    assertThat(decisions).isEmpty();
+    assertThat(bootstrap.reason()).get().asString().contains("[b]", "have not migrated");
+  }
+
   /** Its peers know it from before its disk loss; alone, it would be a quorum. */
   @Test
   void onUnsupported_soleFounder_waitsWithTheRemedy() {

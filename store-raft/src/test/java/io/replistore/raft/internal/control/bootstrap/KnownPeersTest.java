@@ -92,6 +92,20 @@ class KnownPeersTest {
         .contains("RaftRecovery");
   }
 
+  @Test
+  void explain_oldDataWithAnUncommittedId_neverAdvisesToDeleteIt() {
+    members.follow(new MemberTableHolder(table));
+    members.begin(Incarnation.FIRST);
+    ClusterId offered = new ClusterId(6, false);
+    KnownPeers migrating =
+        new KnownPeers(members, () -> new MessageHeader(offered, true, 1, 0), () -> {}, ticker);
+    migrating.onPolledBy(B, new MessageHeader(new ClusterId(7, true), true, 1, 0));
+
+    assertThat(MissingQuorum.explain(members, migrating, 9, false).orElse(""))
+        .doesNotContain("empty directory");
+    assertThat(migrating.foreignPeers()).isPresent();
+  }
+
   /** A restored member has its table before the other initial members have adopted the backup. */
   @Test
   void explain_majorityIsStillEmpty_reportsLostDataOnlyIfTheClusterHasRun() {
