@@ -1,5 +1,6 @@
 package io.replistore.simulator;
 
+import io.replistore.core.internal.store.members.ClusterVersion;
 import io.replistore.raft.RaftStoreConfig;
 import java.time.Duration;
 import java.util.List;
@@ -34,6 +35,11 @@ public final class Internals {
   /** Lets the invariants distinguish clusters that have the same names. */
   public static void setTenant(Simulation simulation, String process, String tenant) {
     simulation.world().setTenant(process, tenant);
+  }
+
+  /** The members that open from now on can run in this format, and migrate older ones. */
+  public static void setMinimumVersion(Simulation simulation, ClusterVersion version) {
+    simulation.world().setMinimumVersion(version);
   }
 
   /** Lets the monotonic clocks of processes that start from now on run at different rates. */

@@ -4,6 +4,7 @@ import static io.replistore.simulator.runtime.Hook.Kind.AFTER;
 import static io.replistore.simulator.runtime.Hook.Kind.BEFORE;
 
 import io.replistore.core.internal.common.util.ThreadFailures;
+import io.replistore.core.internal.store.members.ClusterVersion;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.io.transport.Network;
 import io.replistore.raft.shaded.lang.NonRejectingPool;
@@ -26,6 +27,13 @@ public final class StoreHooks {
   @Hook(value = BEFORE, type = "io.replistore.raft.internal.io.MemberEnvironment")
   public static @Nullable Network tcp(RaftStoreConfig config) {
     return Task.current() == null ? null : World.current().fabric();
+  }
+
+  /** See {@link World#setMinimumVersion}. */
+  @Hook(value = AFTER, type = "io.replistore.raft.internal.io.MemberEnvironment")
+  public static ClusterVersion minimumVersion(ClusterVersion real) {
+    ClusterVersion simulated = Task.current() == null ? real : World.current().minimumVersion();
+    return simulated.isBefore(real) ? simulated : real;
   }
 
   /** A run must not depend on the free space of the real disk. */

@@ -1,5 +1,6 @@
 package io.replistore.simulator.device;
 
+import io.replistore.core.internal.store.members.ClusterVersion;
 import io.replistore.simulator.runtime.FileHooks;
 import io.replistore.simulator.runtime.MonotonicClock;
 import io.replistore.simulator.runtime.Scheduler;
@@ -41,6 +42,7 @@ public final class World {
   private boolean checksInvariants;
   private boolean excusesOnlyDamagedDisks;
   private @Nullable ClockDrift drift;
+  private ClusterVersion minimumVersion = ClusterVersion.MINIMUM;
 
   private World(long seed, Scheduler scheduler, Path directory) {
     this.seed = seed;
@@ -119,6 +121,15 @@ public final class World {
    */
   public void driftClocks() {
     drift = new ClockDrift(newRandom());
+  }
+
+  /** A lower version gives clusters a rollback window, which only a new format has otherwise. */
+  public void setMinimumVersion(ClusterVersion version) {
+    minimumVersion = version;
+  }
+
+  ClusterVersion minimumVersion() {
+    return minimumVersion;
   }
 
   /** If so, a holder with a slow clock can consider its session alive after it has expired. */

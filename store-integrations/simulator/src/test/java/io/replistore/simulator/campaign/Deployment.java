@@ -9,6 +9,7 @@ import io.replistore.simulator.SimulatedMember;
 import io.replistore.simulator.Simulation;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -39,6 +40,7 @@ final class Deployment {
   private List<String> founders = List.of();
   private final List<String> addedPeers = new ArrayList<>();
   private @Nullable String recoveryPoint;
+  private @Nullable Duration rollbackWindow;
   private BiConsumer<String, RaftStoreConfig.Builder> options = (name, config) -> {};
   private Consumer<String> onOpening = name -> {};
   private boolean isBootstrapped;
@@ -128,6 +130,11 @@ final class Deployment {
     options = byName;
   }
 
+  void finalizeUpgradeAfter(Duration window) {
+    simulation.note("operator: sets finalizeUpgradeAfter=" + window);
+    rollbackWindow = window;
+  }
+
   void forceNewCluster(String point) {
     simulation.note("operator: sets forceNewCluster=" + point);
     recoveryPoint = point;
@@ -192,7 +199,9 @@ final class Deployment {
     if (founders.contains(name) && plan.restores()) {
       config.restoreFrom(backups);
     }
-
+    if (rollbackWindow != null) {
+      config.finalizeUpgradeAfter(rollbackWindow);
+    }
     options.accept(name, config);
     return recoveryPoint == null ? config : config.forceNewCluster(recoveryPoint);
   }

@@ -49,7 +49,7 @@ class MixedCampaignTest {
   private SlowCommits slowCommits;
   private ClientFaults clientFaults;
   private Leftovers leftovers;
-
+  private Upgrade upgrade;
   private boolean isLoadOver;
 
   @Simulated(seeds = 1, minutesMax = 30)
@@ -126,7 +126,7 @@ class MixedCampaignTest {
     aimed = new AimedFaults(operator, injector);
     clientFaults = new ClientFaults(operator, injector);
     leftovers = new Leftovers(operator);
-
+    upgrade = new Upgrade(operator);
     changes = new MemberChanges(operator);
     slowCommits = new SlowCommits(operator, changes, reads);
     mishaps = new Mishaps(operator, changes);
@@ -170,7 +170,10 @@ class MixedCampaignTest {
 
   private void bootstrap() {
     deployment.setFounders(Stream.generate(deployment::add).limit(plan.voters()).toList());
-
+    boolean isUpgraded = dice.oneIn(4);
+    if (isUpgraded) {
+      upgrade.prepareFounders();
+    }
     deployment.clients.start(this::clientApplication);
     Runnable start =
         () -> {
@@ -180,8 +183,11 @@ class MixedCampaignTest {
           }
         };
     boolean hasPlainPeers = !plan.hasAutopilot() && !plan.discovers() && !plan.restores();
-    if (plan.voters() == 3 && hasPlainPeers && plan.clients().isEmpty() && dice.oneIn(3)) {
-
+    if (plan.voters() == 3
+        && hasPlainPeers
+        && !isUpgraded
+        && plan.clients().isEmpty()
+        && dice.oneIn(3)) {
       changes.growWithLateFounder();
     } else if (dice.oneIn(6)) {
       operator.duringFaults(Duration.ofSeconds(3), start);
@@ -201,11 +207,11 @@ class MixedCampaignTest {
     onEachInstance(ledger::read);
     loadBegins.complete(true);
     history.startClients();
-
+    upgrade.finalizeLater();
     for (int i = 0; i < plan.episodes(); i++) {
       disturb(dice.below(5) < 2 ? operator::deployRolling : this::incident);
     }
-
+    disturb(upgrade::finalizeDuringFaults);
     if (dice.oneIn(3)) {
       disturb(() -> new FaultyApplication(operator).run(recipes));
     }
