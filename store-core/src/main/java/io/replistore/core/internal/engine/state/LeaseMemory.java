@@ -28,7 +28,7 @@ public record LeaseMemory(LongSupplier tracked, long bytesMax) {
   /** The value, the limit and the remedy. */
   public String describe() {
     return tracked.getAsLong()
-        + "  leases are on the leader's heap, and this member's heap allows "
+        + " leases are on the leader's heap, and this member's heap allows "
         + bytesMax / MemoryBudget.LEASE_BYTES
         + "; close some sessions, or raise -Xmx";
   }

@@ -219,7 +219,7 @@ record HealthProblems(
       case DATA_UNVERIFIED -> "the corruption check is overdue";
       case DATA_SET_ASIDE ->
           "the cluster may lack data that was set aside or is in an earlier cluster's backups";
-      case TOO_MANY_LEASES -> "leases and keys with a TTL are filling the heap";
+      case TOO_MANY_LEASES -> "leases are filling the heap";
       case RECIPE_BLOCKED -> "a recipe of the application cannot work";
       case LOW_DISK_SPACE -> "the data volume is running out of space";
       case DUPLICATE_NAME -> "two instances have the same member name";
