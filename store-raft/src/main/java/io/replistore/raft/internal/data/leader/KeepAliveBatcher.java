@@ -112,8 +112,6 @@ final class KeepAliveBatcher {
         .whenComplete((outcomes, failure) -> {
           if (failure != null) {
             batch.forEach(one -> one.end(null, failure));
-          } else if (outcomes.size() != ids.size()) {
-            var _ = sendSingly(batch);
           } else {
             complete(batch, outcomes);
           }
