@@ -180,7 +180,6 @@ final class MembershipService {
 
   private CompletableFuture<Boolean> announce(
       MemberSettings settings, Sender from, Consumer<String> onNamesake) {
-
     if (settings.member().equals(context.members().self())
         && !settings.address().equals(context.members().selfAddress())
         && !from.header().hasEntries()) {

@@ -44,7 +44,6 @@ final class AdminCommands {
     JsonObject result = client.view("problems", "").getAsJsonObject();
     Set<String> sections = new LinkedHashSet<>();
     for (JsonElement item : result.getAsJsonArray("items")) {
-
       if (!output.isJson() && item instanceof JsonObject problem) {
         String code = text(problem, "code");
         if (!code.equals(text(problem, "kind"))) {
@@ -354,7 +353,6 @@ final class AdminCommands {
     if (response.has("unchanged")) {
       throw new CtlException(text(response, "unchanged") + "; nothing has changed");
     }
-
     output.done(result, done.formatted(result));
   }
 

@@ -296,7 +296,6 @@ final class BackupJob implements ScheduledBackups {
     hasFailed = false;
     hasCheckedAhead = false;
     long now = ticker.nanos();
-
     progress = progress.inCharge(now, Optional.empty(), Duration.ZERO, schedule.every());
     List<ArchiveFile> files = ownFiles.list();
     changes.resumeAfter(files);

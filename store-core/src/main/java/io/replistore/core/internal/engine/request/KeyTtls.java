@@ -19,7 +19,6 @@ public record KeyTtls(RequestValidator validator, Proposer proposer) implements 
     if (firstTtl(command).isEmpty()) {
       return proposer.propose(proposal);
     }
-
     Command limited = map(command, put -> put.ttl().map(ttl -> put.ttl(granted(ttl))).orElse(put));
     return proposer.propose(proposal.withCommand(limited));
   }

@@ -46,7 +46,6 @@ public final class RequestProposer {
 
   public RequestProposer(
       LocalState state, Proposer proposer, ReadBarrier barrier, Duration defaultTimeout) {
-
     this(state, proposer, barrier, new RequestValidator(state.limits()), defaultTimeout, false);
   }
 
@@ -57,7 +56,6 @@ public final class RequestProposer {
       RequestValidator validator,
       Duration defaultTimeout,
       boolean isReserve) {
-
     this.isReserve = isReserve;
     this.quotaBytes = isReserve ? state.quota().withReserve() : state.quota().bytes();
     this.state = state;
@@ -176,7 +174,6 @@ public final class RequestProposer {
   public CompletableFuture<Outcome> grant(LeaseId id, Duration ttl, Duration timeout) {
     RequestValidator.checkLeaseId(id);
     long ttlMillis = validator.leaseTtlMillis(ttl);
-
     return propose(
         Operation.LEASE_GRANT,
         new Command.LeaseGrant(id, ttlMillis, quotaBytes, isReserve),

@@ -101,7 +101,6 @@ public final class AlarmSources {
         alarms.add(alarm);
       }
     });
-
     return alarms;
   }
 }

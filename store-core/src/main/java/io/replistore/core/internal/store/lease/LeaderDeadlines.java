@@ -116,7 +116,6 @@ final class LeaderDeadlines {
     long endNanos = Nanos.plus(nowNanos, Nanos.ofMillis(lengthMillis));
     LeaseEntry entry =
         new LeaseEntry(state.lease(), state.ttlMillis(), Nanos.plus(endNanos, extensionNanos));
-
     entry.shortened = shortened;
     entry.inherited = true;
     return entry;

@@ -65,7 +65,6 @@ final class LeaseEntry extends TimerWheel.Node {
   /** Restarts the full TTL from now. */
   void refresh(long nowNanos) {
     deadlineNanos = Nanos.plus(nowNanos, Nanos.ofMillis(ttlMillis));
-
     inherited = false;
     checkpointDue = false;
   }

@@ -17,7 +17,7 @@ public sealed interface MemberChange {
    *
    * @param members at least one
    * @param clusterId a random cluster ID, or 0 for none, as in older releases
-   * @param version the release that all members run; 0.1.0 exactly if there is no cluster ID
+   * @param version the storage format; that of 0.1.0 exactly if there is no cluster ID
    */
   record Bootstrap(List<MemberEntry> members, long clusterId, ClusterVersion version)
       implements MemberChange {

@@ -59,7 +59,7 @@ import java.util.TreeSet;
  *     bootstrapped it
  * @param pausedBy the member that paused autopilot; empty if it is not paused
  * @param replaced the most recently replaced incarnations, oldest first
- * @param version the release that all members run; 0.1.0 exactly if there is no cluster ID
+ * @param version the storage format; that of 0.1.0 exactly if there is no cluster ID
  */
 public record MemberTable(
     List<MemberEntry> members,

@@ -204,7 +204,6 @@ final class WriterBatch implements AutoCloseable {
     countStep();
     if (partBytes >= store.partBytesMax()) {
       if (!hasParts) {
-
         store.beginParts();
         hasParts = true;
       }

@@ -140,7 +140,6 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
 
   /** Handles a request of the leader or of a member that is due, and returns the response. */
   public byte[] handle(Message message) {
-
     if (message instanceof Round round) {
       Progress progress = scans.progressOf(round);
       // In this order, because a member ceases to be a witness before its data is replaced.

@@ -104,7 +104,6 @@ public final class UpgradeClock {
   }
 
   public void onRound() {
-
     if (window().isPresent()) {
       advance(context.leadership().view());
       saveIfDue();

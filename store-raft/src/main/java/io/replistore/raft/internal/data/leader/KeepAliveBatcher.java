@@ -48,7 +48,6 @@ final class KeepAliveBatcher {
       BiFunction<LeaseId, Duration, CompletableFuture<Outcome>> querySingly,
       BiFunction<List<LeaseId>, Duration, CompletableFuture<List<Outcome>>> renewHere) {
     this.requests = requests;
-
     this.timing = requests.context().timing();
     this.querySingly = querySingly;
     this.renewHere = renewHere;

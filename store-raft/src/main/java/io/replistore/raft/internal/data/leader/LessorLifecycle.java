@@ -66,15 +66,12 @@ public final class LessorLifecycle implements AutoCloseable {
         leadership.addListener(view -> {
           if (view.isLeading()) {
             promote(state, new TermProposals(proposer, view.term(), proposalTimeout));
-
           } else {
             lessor.demote();
           }
         });
-
     return () -> {
       unfollowLeader.run();
-
       lessor.demote();
     };
   }

@@ -60,7 +60,6 @@ public final class PeerService {
     }
 
     private CompletableFuture<RpcCodec.Response> run(byte[] payload, Sender sender) {
-
       return handler
           .apply(call.decodeRequest(payload), sender)
           .thenApply(response -> new RpcCodec.Payload(call.encodeResponse(response)))

@@ -19,7 +19,6 @@ public final class BackupHeaders {
   /** The header of a backup of {@code state} taken by {@code member}. */
   public static BackupHeader of(
       StateCopy state, String cluster, MemberId member, boolean withHistory, Instant now) {
-
     StoreMeta meta = state.meta();
     Revision revision = Revision.of(meta.revision());
     return new BackupHeader(

@@ -114,7 +114,6 @@ public final class ClusterObserver {
     if (table.clusterId() == 0) {
       return Optional.of("the cluster is bootstrapping");
     }
-
     if (table.pausedBy().isPresent()) {
       return Optional.of("autopilot is paused by " + table.pausedBy().get());
     }

@@ -232,7 +232,6 @@ public final class MembershipLeader {
   /** Throws the reason if {@code change} cannot be begun now. */
   private void check(MemberTable table, MemberChange change, Duration responseTimeout) {
     table.check(change);
-
     switch (change) {
       case Promote _ -> {
         checkReady(change.member(), responseTimeout);

@@ -79,7 +79,6 @@ final class MembershipPlanner {
 
   static List<Step> due(Situation now) {
     List<Step> due = new ArrayList<>();
-
     boolean isFree = now.members().pending().isEmpty();
     if (isFree) {
       now.members().members().forEach(member -> rejoin(now, member).ifPresent(due::add));
