@@ -2,7 +2,6 @@ package io.replistore.raft;
 
 import io.replistore.api.StoreLimits;
 import io.replistore.api.error.InvalidConfigException;
-import io.replistore.api.internal.MessageText;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +20,7 @@ final class ConfigChecks {
 
   static <T> T require(String option, @Nullable T value) {
     if (value == null) {
-      throw new InvalidConfigException(option, MessageText.NOTHING, "must be given");
+      throw new InvalidConfigException(option, "", "must be given");
     }
     return value;
   }

@@ -1,7 +1,6 @@
 package io.replistore.raft;
 
 import io.replistore.api.error.InvalidConfigException;
-import io.replistore.api.internal.MessageText;
 import io.replistore.core.internal.common.util.LocalAddresses;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -53,9 +52,7 @@ final class LocalHost {
       return InetAddress.getLocalHost();
     } catch (UnknownHostException e) {
       throw new InvalidConfigException(
-          "self",
-          MessageText.NOTHING,
-          "must be given, as the name of this machine cannot be resolved");
+          "self", "", "must be given, as the name of this machine cannot be resolved");
     }
   }
 }

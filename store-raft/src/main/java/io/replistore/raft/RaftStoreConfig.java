@@ -951,12 +951,16 @@ public final class RaftStoreConfig {
       if (!isGiven && !peers.isEmpty()) {
         return Addresses.ofPeer(self, peers);
       }
+      if (!isGiven && discovery.isEmpty()) {
+        throw new InvalidConfigException(
+            "selfAddress", "", "must be given, unless this member is listed in peers");
+      }
       int port = values.find(ConnectionOptions.BIND_PORT).orElse(PORT);
       String address =
-          !isGiven && discovery.isPresent()
-              ? ConfigChecks.require(
-                  "selfAddress", LocalHost.reachedAt(port, discovery, mayLeaveLoopback()))
-              : values.get(ConnectionOptions.ADDRESS);
+          isGiven
+              ? values.get(ConnectionOptions.ADDRESS)
+              : ConfigChecks.require(
+                  "selfAddress", LocalHost.reachedAt(port, discovery, mayLeaveLoopback()));
       Addresses.check("self", address);
       return address;
     }

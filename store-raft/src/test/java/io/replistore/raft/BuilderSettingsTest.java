@@ -136,6 +136,7 @@ class BuilderSettingsTest {
         "session-ttl=15 | has no unit",
         "voters=2 | must be 1, 3, 5 or 7",
         "member= | replistore.member must be given",
+        "peers= | replistore.address must be given, unless this member is listed in peers",
         "member=c | must contain this member as c=",
         "peers[0]=a=127.0.0.1:1 | separated by commas",
         "tls.private-key=key.pem | replistore.tls.certificate must be set",

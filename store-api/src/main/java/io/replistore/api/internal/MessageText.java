@@ -8,9 +8,6 @@ import java.time.Duration;
  * any release.
  */
 public final class MessageText {
-  /** The value in the error about an option that has none. */
-  public static final String NOTHING = "nothing";
-
   /** Stands for a value that must not be shown. It is not valid Base64. */
   public static final String MASK = "******";
 

@@ -2,7 +2,6 @@ package io.replistore.core.internal.common.settings;
 
 import io.replistore.api.StoreLimits;
 import io.replistore.api.error.InvalidConfigException;
-import io.replistore.api.internal.MessageText;
 import io.replistore.core.internal.common.tls.Plaintext;
 import java.util.AbstractMap;
 import java.util.HashMap;
@@ -59,8 +58,7 @@ public record Settings(
   public <T> T get(Option<T> option) {
     return find(option)
         .or(option::byDefault)
-        .orElseThrow(() ->
-            new InvalidConfigException(option.method(), MessageText.NOTHING, "must be given"));
+        .orElseThrow(() -> new InvalidConfigException(option.method(), "", "must be given"));
   }
 
   /** The value of an option without which the property {@code other} has no effect. */
@@ -161,7 +159,7 @@ public record Settings(
     try {
       return step.get();
     } catch (InvalidConfigException e) {
-      boolean isMissing = e.value().equals(MessageText.NOTHING) || e.value().equals("[]");
+      boolean isMissing = e.value().isEmpty() || e.value().equals("[]");
       throw Options.ofBuilder(mode)
           .filter(option -> isRead && isMissing && option.method().equals(e.option()))
           .findFirst()
