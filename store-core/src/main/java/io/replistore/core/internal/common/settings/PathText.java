@@ -28,6 +28,9 @@ final class PathText {
   /** What is left of {@code A="/data";} or of {@code export A=/data B=1}. */
   private static final Pattern STATEMENT = Pattern.compile("\"|;$|\\h[\\w.]+=");
 
+  /** What is left of {@code C:\data} once Spring has read it from a properties file. */
+  private static final Pattern UNESCAPED = Pattern.compile("[A-Za-z]:[^/\\\\]");
+
   private PathText() {}
 
   static String normalize(String name, String written, String place) {
@@ -44,15 +47,25 @@ final class PathText {
     }
     // Quotes are regular syntax, which only early releases of the starter kept in the name.
     String literal = new File(written).exists() ? written : ValueFormats.unquote(written);
-    if (STATEMENT.matcher(meant).find()
-        && !new File(meant).exists()
-        && !new File(literal).exists()) {
+    if (!new File(meant).exists() && !new File(literal).exists()) {
+      checkNewPath(name, literal, meant);
+    }
+    return choose(name, literal, meant, place);
+  }
+
+  private static void checkNewPath(String name, String literal, String meant) {
+    if (STATEMENT.matcher(meant).find()) {
       throw new InvalidConfigException(
           name,
           literal,
           "has a stray quote, a final semicolon or a second assignment; write only the path");
     }
-    return choose(name, literal, meant, place);
+    if (UNESCAPED.matcher(meant).lookingAt()) {
+      throw new InvalidConfigException(
+          name,
+          literal,
+          "lacks the backslash after its drive, which is an escape in a properties file; write / or \\\\");
+    }
   }
 
   /** {@code meant}, unless {@code literal} is in use. */

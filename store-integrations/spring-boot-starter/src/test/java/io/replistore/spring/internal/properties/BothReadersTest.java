@@ -183,6 +183,7 @@ class BothReadersTest {
         "zone | ~ | only a shell expands",
         "data-directory | /data/$(POD_NAME) | unresolved placeholder",
         "data-directory | ~/data | only a shell expands",
+        "data-directory | C:dataorders | lacks the backslash after its drive",
         "data-directory | # none | has a comment"
       })
   void mistake_hasTheSameError(String name, String text, String reason) {
