@@ -146,7 +146,9 @@ final class RestoreCommand implements Callable<Integer> {
   private void printDeviations(Restored restored) {
     if (restored.heldKeysDropped() > 0) {
       out.line(
-          "dropped " + restored.heldKeysDropped() + " keys of locks, claims and registrations");
+          "dropped "
+              + restored.heldKeysDropped()
+              + " keys of locks, claims and service registrations");
     }
     if (restored.sequencesAdvanced() > 0) {
       out.line(SequenceJump.describe(restored.sequencesAdvanced(), sequenceJump));

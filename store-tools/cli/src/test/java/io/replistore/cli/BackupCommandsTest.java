@@ -68,7 +68,9 @@ class BackupCommandsTest {
             "--self=a",
             "--peers=a=127.0.0.1:1");
 
-    assertThat(run.out()).contains("restored 1 keys", "dropped 1 keys").doesNotContain("warning");
+    assertThat(run.out())
+        .contains("restored 1 keys", "dropped 1 keys of locks, claims and service registrations")
+        .doesNotContain("warning");
     assertThat(directory.resolve("data/IDENTITY")).content().contains("format=5");
   }
 
