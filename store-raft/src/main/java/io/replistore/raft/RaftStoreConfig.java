@@ -850,8 +850,8 @@ public final class RaftStoreConfig {
      * <ul>
      *   <li>Sessions expire if the repair lasts longer than their TTL.
      *   <li>Watchers receive nothing until they end, because they may have seen wrong data.
-     *   <li>Views and recipes read their data again. A configuration that is opened during the
-     *       repair has its defaults until then.
+     *   <li>Views and recipes read their data again. If a configuration is opened during the
+     *       repair, its reads wait for the stored values, without a time limit.
      *   <li>Topic subscriptions continue after their last message, or report a possible gap if they
      *       had none or cannot find it.
      *   <li>The member's revision can be lower afterwards if its data differed.
