@@ -18,7 +18,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        job: [lint, default, seeds, examples, third-party, planted-bugs, model, optimized, reproducible, stress, soak, windows]
+        job: [lint, default, seeds, simulated, examples, third-party, planted-bugs, model, optimized, reproducible, stress, soak, windows]
     runs-on: ubuntu-latest
     timeout-minutes: 90
     # .ci/run installs Debian's packages, and the disk tests mount loop devices.
