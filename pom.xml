@@ -575,6 +575,11 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-source-plugin</artifactId>
           <version>${source-plugin.version}</version>
+          <configuration>
+            <!-- The check for an up-to-date jar walks the whole checkout, which holds the licence,
+                 and fails if another module deletes a directory meanwhile. -->
+            <forceCreation>true</forceCreation>
+          </configuration>
           <executions>
             <execution>
               <id>attach-sources</id>
