@@ -79,10 +79,10 @@ class SettingsFileTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        PEERS + "\n\n" + A + "\n" + B,
+        PEERS + "\n\n" + A + "\n" + B + "\nreplistore.address=127.0.0.1:1",
         PEERS + "\n# the members\n" + A + ",\n" + B,
-        "replistore.peers:\n\na: 127.0.0.1:1\nb: 127.0.0.1:2",
-        "replistore.join=\n\n" + B
+        "replistore.peers:\n\na: 10.0.0.1:7400\nb: 10.0.0.2:7400",
+        "replistore.join=\n\nb=10.0.0.2:7400"
       })
   void membersAtADistanceFromTheirEmptyList_areRejected(String text) {
     assertThatThrownBy(() -> read(text))
@@ -120,6 +120,8 @@ class SettingsFileTest {
       strings = {
         PEERS + A + ",\ndb.address=127.0.0.1:5432",
         PEERS + A + "\ndb=127.0.0.1:5432",
+        PEERS + "\n\nlisten=127.0.0.1:8080",
+        "replistore.join=\n\n# the web server\nlisten=127.0.0.1:8080",
         PEERS + "\n\nserver.listen=127.0.0.1:8080",
         "replistore.also-bind=\n\nlisten=127.0.0.1:8080",
         PEERS + "\ndb.primary=db1:5432\ndb.replica=db2:5432",

@@ -29,7 +29,10 @@ final class SettingsLines {
   /** Starts with {@code name=host:port}, {@code host:port} or a URL. */
   private static final Pattern ITEM =
       Pattern.compile(
-          "[-,\"\\h]*+(?:(?<member>[\\w-]++)[=:]\\h*+|\\w++://)?[\\w.:\\[\\]-]+:\\d+\\b");
+          "[-,\"\\h]*+(?:(?<member>[\\w-]++)[=:]\\h*+|\\w++://)?[\\w.:\\[\\]-]+(?<port>:\\d+)\\b");
+
+  /** The default peer port, which all examples in the manual use. */
+  private static final String USUAL_PORT = ":7400";
 
   private final Path file;
   private final List<String> lines;
@@ -111,12 +114,23 @@ final class SettingsLines {
     boolean isAddress = item.lookingAt();
     // An empty value means unset, so the application's own address may follow at a distance. One
     // that looks like a member is rejected even there, because a missed member splits the cluster.
-    boolean isMember = isAddress && list.has(Option.Trait.MAP) && item.group("member") != null;
+    boolean isMember =
+        isAddress
+            && list.has(Option.Trait.MAP)
+            && item.group("member") != null
+            && (line.contains(",") || isPeerPort(item.group("port")));
     boolean isOpen =
         end.matches(".*[,\\\\]")
             || line.matches("[-,].*")
             || (end.matches(".*[=:]") && (index == last + 1 || isMember));
     return !OWN.matcher(line).lookingAt() && (isIndented(index, first) || (isOpen && isAddress));
+  }
+
+  /** Whether {@code port} is the usual one, or that of this member. */
+  private boolean isPeerPort(String port) {
+    return port.equals(USUAL_PORT)
+        || lines.stream()
+            .anyMatch(line -> OWN.matcher(line).lookingAt() && line.strip().endsWith(port));
   }
 
   /** The first line from {@code index} that is neither blank nor a comment. */
