@@ -12,6 +12,7 @@ import io.replistore.core.internal.store.codec.StoreSize;
 import io.replistore.core.internal.store.members.MemberTable;
 import io.replistore.core.internal.store.mvcc.read.Direction;
 import io.replistore.core.internal.store.mvcc.read.EntryCursor;
+import io.replistore.core.internal.store.mvcc.read.KeyCounter;
 import io.replistore.core.internal.store.mvcc.read.KeyReader;
 import io.replistore.core.internal.store.mvcc.read.ResponseSize;
 import io.replistore.core.internal.store.storage.StorageBatch;
@@ -22,7 +23,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -162,22 +162,27 @@ public class MvccWriter extends KeyReader implements AutoCloseable {
   }
 
   @Override
-  public EntryCursor historyAt(KeyRange range, long at) {
-    EntryCursor stored = base.historyAt(range, Math.min(at, changes.baseRevision()));
-    return at == revision() ? changes.over(stored, range, Direction.ASCENDING) : stored;
+  public EntryCursor historyAt(KeyRange range, long at, Direction direction) {
+    EntryCursor stored = base.historyAt(range, Math.min(at, changes.baseRevision()), direction);
+    return at == revision() ? changes.over(stored, range, direction) : stored;
   }
 
   /** The count before the batch, which may be cached, plus the batch's net change. */
   @Override
-  public long count(KeyRange range, long at, LongSupplier walk) {
+  public long count(KeyRange range, long at, KeyCounter walk) {
     if (at != revision() || changes.isEmpty()) {
       return base.count(range, at, walk);
     }
     if (changes.hasDeletedRanges()) {
-      return walk.getAsLong();
+      return walk.finish();
     }
     long added = addedTo(range);
-    return added + base.count(range, changes.baseRevision(), () -> walk.getAsLong() - added);
+    KeyCounter ofBase =
+        keysMax -> {
+          long total = walk.advance(keysMax);
+          return total < 0 ? total : total - added;
+        };
+    return added + base.count(range, changes.baseRevision(), ofBase);
   }
 
   /** How many more keys {@code range} has than before the batch. */

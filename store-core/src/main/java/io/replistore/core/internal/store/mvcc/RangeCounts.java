@@ -7,6 +7,7 @@ import io.replistore.core.internal.store.codec.RecordCodec;
 import io.replistore.core.internal.store.codec.RevisionCodec;
 import io.replistore.core.internal.store.mvcc.cache.KeyChange;
 import io.replistore.core.internal.store.mvcc.read.EntryCursor;
+import io.replistore.core.internal.store.mvcc.read.KeyCounter;
 import io.replistore.core.internal.store.storage.StorageIterator;
 import io.replistore.core.internal.store.storage.Table;
 import java.util.ArrayDeque;
@@ -14,7 +15,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  *         and without the keys in ["a", "c"), which are those of page 1
  * </pre>
  *
- * <p>The cost of a page is thus proportional to its size plus the changes since the previous page.
- * Thread-safe.
+ * <p>Descending pages share their start instead of their end. The cost of a page is thus
+ * proportional to its size plus the changes since the previous page. Thread-safe.
  */
 final class RangeCounts {
   /** How many ranges are remembered. */
@@ -41,6 +41,9 @@ final class RangeCounts {
 
   /** A change with a value of this size takes as long to read as two keys in the index. */
   private static final int BYTES_PER_STEP = 1 << 10;
+
+  /** The scan of the range itself takes one step for this many of a derivation. */
+  private static final int STEPS_PER_SCANNED_KEY = 8;
 
   private final ReentrantLock lock = new ReentrantLock();
 
@@ -55,11 +58,11 @@ final class RangeCounts {
    *
    * @param walk counts by scanning, if there is no faster way
    */
-  long count(ReadView view, KeyRange range, long at, LongSupplier walk) {
+  long count(ReadView view, KeyRange range, long at, KeyCounter walk) {
     Counted known = find(view, range, at);
-    long count = known == null ? -1 : derive(view, known, range, at);
+    long count = known == null ? -1 : derive(view, known, range, at, new Budget(known, walk));
     if (count < 0) {
-      count = walk.getAsLong();
+      count = walk.finish();
     }
     if (count >= REMEMBERED_MIN) {
       remember(new Counted(range, at, count));
@@ -68,9 +71,9 @@ final class RangeCounts {
   }
 
   /**
-   * The smallest cached range that contains {@code range} and has the same end. The changes since
-   * that range was counted must not be compacted, and a count after {@code at} helps only if {@code
-   * at} is recent.
+   * The smallest cached range that contains {@code range} and shares a bound with it. The changes
+   * since that range was counted must not be compacted, and a count after {@code at} helps only if
+   * {@code at} is recent.
    */
   private @Nullable Counted find(ReadView view, KeyRange range, long at) {
     long newest = view.ranges().isRecent(at) ? Long.MAX_VALUE : at;
@@ -81,10 +84,8 @@ final class RangeCounts {
         boolean isUsable =
             each.revision() >= view.compactRevision()
                 && each.revision() <= newest
-                && each.range().start().compareTo(range.start()) <= 0
-                && Objects.equals(each.range().endExclusive(), range.endExclusive());
-        if (isUsable
-            && (best == null || each.range().start().compareTo(best.range().start()) > 0)) {
+                && isCutFrom(range, each.range());
+        if (isUsable && (best == null || isNarrower(each.range(), best.range()))) {
           best = each;
         }
       }
@@ -92,6 +93,28 @@ final class RangeCounts {
       lock.unlock();
     }
     return best;
+  }
+
+  /** Whether {@code part} is the beginning, the end or all of {@code whole}. */
+  private static boolean isCutFrom(KeyRange part, KeyRange whole) {
+    Bytes end = part.endExclusive();
+    return Objects.equals(end, whole.endExclusive())
+        ? whole.contains(part.start())
+        : end != null && part.start().equals(whole.start()) && whole.contains(end);
+  }
+
+  private static boolean isNarrower(KeyRange one, KeyRange other) {
+    return isCutFrom(one, other) && !one.equals(other);
+  }
+
+  /** What remains of {@code whole} without a smaller {@code part} that was cut from it. */
+  private static KeyRange remainder(KeyRange whole, KeyRange part) {
+    if (!part.start().equals(whole.start())) {
+      return whole.before(part.start());
+    }
+    Bytes start = Objects.requireNonNull(part.endExclusive());
+    Bytes end = whole.endExclusive();
+    return end == null ? KeyRange.atLeast(start) : KeyRange.closedOpen(start, end);
   }
 
   private void remember(Counted counted) {
@@ -107,11 +130,31 @@ final class RangeCounts {
     }
   }
 
+  /**
+   * Limits the steps of a derivation. The range may be a tiny part of the known one, so its scan
+   * advances meanwhile, and ends the derivation if it finishes first.
+   */
+  private static final class Budget {
+    private final KeyCounter walk;
+    private final long stepsMax;
+    private long steps;
+
+    Budget(Counted known, KeyCounter walk) {
+      this.walk = walk;
+      this.stepsMax = known.count() / 2;
+    }
+
+    /** Returns false if the derivation should end. */
+    boolean spend(int more) {
+      long keys = (steps + more) / STEPS_PER_SCANNED_KEY - steps / STEPS_PER_SCANNED_KEY;
+      steps += more;
+      return steps <= stepsMax && (keys == 0 || walk.advance(keys) < 0);
+    }
+  }
+
   /** Derives the count from {@code known}; negative if scanning is faster. */
-  private static long derive(ReadView view, Counted known, KeyRange range, long at) {
-    long stepsMax = known.count() / 2;
+  private static long derive(ReadView view, Counted known, KeyRange range, long at, Budget budget) {
     long count = known.count();
-    Bytes start = known.range().start();
     List<KeyChange> recent =
         known.revision() == at
             ? List.of()
@@ -122,7 +165,7 @@ final class RangeCounts {
       return -1;
     } else {
       // A revision has at least one change.
-      if (at - known.revision() > stepsMax) {
+      if (at - known.revision() > budget.stepsMax) {
         return -1;
       }
       byte[] from = RevisionCodec.lowest(known.revision() + 1);
@@ -130,20 +173,19 @@ final class RangeCounts {
       try (StorageIterator changes = view.snapshot().iterator(Table.REVISIONS, from, to)) {
         for (; changes.isValid(); changes.next()) {
           byte[] record = changes.value();
-          stepsMax -= 1 + record.length / BYTES_PER_STEP;
-          if (stepsMax < 0) {
+          if (!budget.spend(1 + record.length / BYTES_PER_STEP)) {
             return -1;
           }
           count += difference(known.range(), changes.key(), record);
         }
       }
     }
-    if (start.equals(range.start())) {
+    if (known.range().equals(range)) {
       return count;
     }
-    try (EntryCursor before = view.cursorAt(KeyRange.closedOpen(start, range.start()), at)) {
-      for (; before.isValid(); before.next()) {
-        if (stepsMax-- == 0) {
+    try (EntryCursor passed = view.cursorAt(remainder(known.range(), range), at)) {
+      for (; passed.isValid(); passed.next()) {
+        if (!budget.spend(1)) {
           return -1;
         }
         count--;

@@ -12,11 +12,11 @@ import io.replistore.core.internal.store.members.MemberTable;
 import io.replistore.core.internal.store.mvcc.cache.RangeCache;
 import io.replistore.core.internal.store.mvcc.read.Direction;
 import io.replistore.core.internal.store.mvcc.read.EntryCursor;
+import io.replistore.core.internal.store.mvcc.read.KeyCounter;
 import io.replistore.core.internal.store.mvcc.read.KeyReader;
 import io.replistore.core.internal.store.mvcc.read.LatestCursor;
 import io.replistore.core.internal.store.storage.StorageSnapshot;
 import io.replistore.core.internal.store.storage.Table;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -135,7 +135,7 @@ public final class ReadView extends KeyReader implements AutoCloseable {
   }
 
   @Override
-  public long count(KeyRange range, long at, LongSupplier walk) {
+  public long count(KeyRange range, long at, KeyCounter walk) {
     return counts.count(this, range, at, walk);
   }
 

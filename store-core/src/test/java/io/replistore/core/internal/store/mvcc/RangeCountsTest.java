@@ -4,17 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
+import io.replistore.api.KeyValue;
 import io.replistore.api.Revision;
 import io.replistore.api.kv.RangeOptions;
+import io.replistore.api.kv.Sort;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.internal.common.value.RangePage;
 import io.replistore.core.internal.store.codec.IndexEntry;
 import io.replistore.core.internal.store.mvcc.read.RangeReader;
 import io.replistore.core.internal.store.mvcc.read.ResponseSize;
 import io.replistore.core.internal.store.storage.memory.InMemoryStorage;
+import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +28,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RangeCountsTest {
   private static final int KEYS = 6_000;
   private static final int LIMIT = 100;
+  private static final RangeOptions DOWN =
+      RangeOptions.DEFAULT.sort(Sort.descending(Sort.Target.KEY));
 
   private final StepCounter counter = new StepCounter();
   private final MvccStore store =
@@ -66,8 +72,11 @@ class RangeCountsTest {
   }
 
   private RangePage page(Bytes start, RangeOptions options) {
-    return store.read(
-        view -> RangeReader.read(view, KeyRange.atLeast(start), options, ResponseSize.unlimited()));
+    return page(KeyRange.atLeast(start), options);
+  }
+
+  private RangePage page(KeyRange range, RangeOptions options) {
+    return store.read(view -> RangeReader.read(view, range, options, ResponseSize.unlimited()));
   }
 
   private static Bytes after(RangePage page) {
@@ -95,6 +104,76 @@ class RangeCountsTest {
     }
     // The returned entries, plus those of the previous page.
     assertThat(counter.steps() - before).isLessThan(pages * 3L * LIMIT);
+  }
+
+  /** The store has no cache of recent changes, so an old revision is read from the history. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void descendingPages_ofALargeRange_eachCostsWhatItReturns(boolean isOld) {
+    change(all(), true);
+    List<Bytes> expected = List.copyOf(keys.descendingSet());
+    RangeOptions options = DOWN.limit(LIMIT).atRevision(Revision.of(store.revision()));
+    if (isOld) {
+      change(IntStream.range(0, KEYS / 10).map(i -> 10 * i).toArray(), false);
+    }
+    RangePage page = page(KeyRange.all(), options);
+    long before = counter.steps() + counter.seeks();
+
+    for (int passed = LIMIT; page.more(); passed += LIMIT) {
+      page = page(KeyRange.all().before(page.keyValues().getLast().key()), options);
+      assertThat(page.count()).isEqualTo(expected.size() - passed);
+      assertThat(page.keyValues().getFirst().key()).isEqualTo(expected.get(passed));
+    }
+
+    assertThat(counter.steps() + counter.seeks() - before).isLessThan(3L * expected.size());
+  }
+
+  @Test
+  void descendingPage_oldRevisionOfKeysWithManyVersions_skipsTheVersions() {
+    int[] few = {1, 2, 3};
+    for (int version = 1; version <= 200; version++) {
+      change(few, true);
+    }
+    long before = counter.steps();
+
+    RangePage page = page(KeyRange.all(), DOWN.atRevision(Revision.of(101)));
+
+    assertThat(page.keyValues()).map(KeyValue::version).containsExactly(100L, 100L, 100L);
+    assertThat(counter.steps() - before).isLessThan(30);
+  }
+
+  @Test
+  void count_ofAFewKeysAtEitherEndOfACountedRange_doesNotPassTheOthers() {
+    change(IntStream.range(0, KEYS).toArray(), true);
+    RangeOptions count = RangeOptions.DEFAULT.countOnly();
+    page(KeyRange.all(), count);
+    long before = counter.steps();
+
+    assertThat(page(KeyRange.all().before(key(5)), count).count()).isEqualTo(5);
+    assertThat(page(KeyRange.atLeast(key(KEYS - 5)), count).count()).isEqualTo(5);
+
+    assertThat(counter.steps() - before).isLessThan(100);
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2})
+  void count_rangeShrinksAtEitherEndWhileKeysChange_isCorrect(long seed) {
+    Random random = new Random(seed);
+    change(all(), true);
+    int low = 0;
+    int high = KEYS;
+    while (high - low > 200) {
+      change(random.ints(random.nextInt(20), 0, KEYS).distinct().toArray(), random.nextBoolean());
+      if (random.nextInt(4) == 0) {
+        low += random.nextInt(100);
+      } else {
+        high -= random.nextInt(100);
+      }
+      RangePage page = page(KeyRange.closedOpen(key(low), key(high)), DOWN.limit(3));
+      assertThat(page.count())
+          .as("seed %s", seed)
+          .isEqualTo(keys.subSet(key(low), key(high)).size());
+    }
   }
 
   @ParameterizedTest

@@ -32,7 +32,7 @@ public final class StepCounter {
   }
 
   /** The number of seeks. */
-  long seeks() {
+  public long seeks() {
     return seeks;
   }
 

@@ -17,7 +17,6 @@ import io.replistore.core.internal.store.storage.Table;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Reads keys in one state of the store, at its newest revision or at an earlier revision. */
@@ -132,21 +131,27 @@ public abstract class KeyReader {
 
   /** Iterates over the keys in {@code range} as of {@code at}. The caller closes the cursor. */
   public final EntryCursor cursorAt(KeyRange range, long at) {
-    EntryCursor recent = recentCursorAt(range, at, Direction.ASCENDING);
-    return recent != null ? recent : historyAt(range, at);
+    return cursorAt(range, at, Direction.ASCENDING);
   }
 
-  /**
-   * Like {@link #cursorAt}, in either direction, but null if only the history has that revision.
-   */
+  /** The same in either direction. */
+  public final EntryCursor cursorAt(KeyRange range, long at, Direction direction) {
+    EntryCursor recent = recentCursorAt(range, at, direction);
+    return recent != null ? recent : historyAt(range, at, direction);
+  }
+
+  /** Like {@link #cursorAt}, but null if only the history has that revision. */
   public abstract @Nullable EntryCursor recentCursorAt(
       KeyRange range, long at, Direction direction);
 
   /**
    * Like {@link #cursorAt}, but steps over every key that the range had since the last compaction.
    */
-  public EntryCursor historyAt(KeyRange range, long at) {
-    return new HistoryCursor(snapshot(), range, at);
+  public EntryCursor historyAt(KeyRange range, long at, Direction direction) {
+    return switch (direction) {
+      case ASCENDING -> new HistoryCursor(snapshot(), range, at);
+      case DESCENDING -> new DescendingHistoryCursor(snapshot(), range, at);
+    };
   }
 
   /**
@@ -154,8 +159,8 @@ public abstract class KeyReader {
    *
    * @param walk counts the keys by scanning
    */
-  public long count(KeyRange range, long at, LongSupplier walk) {
-    return walk.getAsLong();
+  public long count(KeyRange range, long at, KeyCounter walk) {
+    return walk.finish();
   }
 
   /**

@@ -13,6 +13,7 @@ import io.replistore.core.internal.store.codec.IndexEntry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,30 +44,21 @@ public final class RangeReader {
       return readSingle(reader, range.start(), at, options, meter);
     }
     if (options.projection() == Projection.COUNT_ONLY) {
-      return new RangePage(
-          List.of(), false, reader.count(range, at, () -> count(reader, range, at)));
-    }
-    try (EntryCursor cursor = inOrder(reader, range, at, options.sort())) {
-      if (cursor == null) {
-        return readSorted(reader, range, at, options, meter);
+      try (Scan scan = new Scan(reader, range, at, Direction.ASCENDING)) {
+        return new RangePage(List.of(), false, reader.count(range, at, scan));
       }
-      RangePage first = readInKeyOrder(reader, cursor, options, meter);
+    }
+    if (options.sort().target() != Sort.Target.KEY) {
+      return readSorted(reader, range, at, options, meter);
+    }
+    try (Scan scan = new Scan(reader, range, at, Direction.of(options.sort()))) {
+      RangePage first = readInKeyOrder(reader, scan.cursor(), options, meter);
       if (!first.more()) {
         return first;
       }
-      long count = reader.count(range, at, () -> first.count() + countRest(cursor));
-      return new RangePage(first.keyValues(), true, count);
+      scan.passed = first.count();
+      return new RangePage(first.keyValues(), true, reader.count(range, at, scan));
     }
-  }
-
-  /** A cursor in the order of {@code sort}; null if the entries have to be sorted. */
-  static @Nullable EntryCursor inOrder(KeyReader reader, KeyRange range, long at, Sort sort) {
-    if (sort.target() != Sort.Target.KEY) {
-      return null;
-    }
-    return sort.descending()
-        ? reader.recentCursorAt(range, at, Direction.DESCENDING)
-        : reader.cursorAt(range, at);
   }
 
   /**
@@ -87,7 +79,7 @@ public final class RangeReader {
     reader.checkReadable(at);
     List<KeyValue> found = new ArrayList<>();
     long bytes = 0;
-    try (EntryCursor cursor = reader.cursorAt(range, at)) {
+    try (EntryCursor cursor = reader.cursorAt(range, at, Direction.of(options.sort()))) {
       for (; cursor.isValid() && found.size() < size.entriesMax(); cursor.next()) {
         IndexEntry entry = cursor.entry();
         if (!matches(entry, options.filter())) {
@@ -191,17 +183,37 @@ public final class RangeReader {
     return entry.toKeyValue(key, value);
   }
 
-  private static long count(KeyReader reader, KeyRange range, long at) {
-    try (EntryCursor cursor = reader.cursorAt(range, at)) {
-      return countRest(cursor);
-    }
-  }
+  /** Opens its cursor on demand, because a cached count needs none. */
+  private static final class Scan implements KeyCounter, AutoCloseable {
+    private final Supplier<EntryCursor> opener;
+    private @Nullable EntryCursor cursor;
+    private long passed;
 
-  private static long countRest(EntryCursor cursor) {
-    long count = 0;
-    for (; cursor.isValid(); cursor.next()) {
-      count++;
+    Scan(KeyReader reader, KeyRange range, long at, Direction direction) {
+      opener = () -> reader.cursorAt(range, at, direction);
     }
-    return count;
+
+    EntryCursor cursor() {
+      if (cursor == null) {
+        cursor = opener.get();
+      }
+      return cursor;
+    }
+
+    @Override
+    public long advance(long keysMax) {
+      EntryCursor rest = cursor();
+      for (long left = keysMax; left > 0 && rest.isValid(); left--, rest.next()) {
+        passed++;
+      }
+      return rest.isValid() ? -1 : passed;
+    }
+
+    @Override
+    public void close() {
+      if (cursor != null) {
+        cursor.close();
+      }
+    }
   }
 }

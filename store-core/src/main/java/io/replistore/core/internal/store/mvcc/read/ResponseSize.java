@@ -6,6 +6,7 @@ import io.replistore.api.Revision;
 import io.replistore.api.error.ResponseTooLargeException;
 import io.replistore.api.kv.RangeOptions;
 import io.replistore.api.kv.RangeOptions.Projection;
+import io.replistore.api.kv.Sort;
 import io.replistore.core.internal.store.codec.IndexEntry;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
@@ -90,12 +91,13 @@ public final class ResponseSize {
       }
       return;
     }
-    // Whether a past revision can be read backwards differs between members; the size must not.
-    boolean isPastAndReversed = at != reader.revision() && options.sort().descending();
-    EntryCursor ordered =
-        isPastAndReversed ? null : RangeReader.inOrder(reader, range, at, options.sort());
-    try (EntryCursor cursor = ordered == null ? reader.cursorAt(range, at) : ordered) {
-      BestEntries best = ordered == null ? new BestEntries(reader, options, this) : null;
+    // All releases must reject the same writes, and 0.8.0 sorts a past revision to reverse it.
+    Sort sort = options.sort();
+    boolean isOrdered =
+        sort.target() == Sort.Target.KEY && (at == reader.revision() || !sort.descending());
+    Direction direction = isOrdered ? Direction.of(sort) : Direction.ASCENDING;
+    try (EntryCursor cursor = reader.cursorAt(range, at, direction)) {
+      BestEntries best = isOrdered ? null : new BestEntries(reader, options, this);
       for (long left = options.limit(); left > 0 && cursor.isValid(); cursor.next()) {
         IndexEntry entry = cursor.entry();
         Bytes key = cursor.key();
