@@ -179,8 +179,8 @@ public interface KeySpace<K, V> {
   }
 
   /**
-   * Streams the entries that {@code query} selects, in order and all at one revision, without
-   * holding more than a page of them in memory; see {@link
+   * Streams the entries that {@code query} selects, in ascending or descending key order and all at
+   * one revision, without holding more than a page of them in memory; see {@link
    * io.replistore.api.kv.KeyValueStore#stream(KeyRange, UnaryOperator)}.
    *
    * @throws InvalidRangeException if the bounds of the query are not in order

@@ -153,10 +153,11 @@ public interface KeyValueStore {
   }
 
   /**
-   * Streams all keys in a range, in order and all at one revision. Entries are fetched page by page
-   * while the stream is consumed, so a range of any size needs little memory. This method blocks
-   * until the revision is determined, which may need a quorum. The pages are then read from this
-   * member alone, by the thread that consumes the stream. The stream need not be closed.
+   * Streams all keys in a range, in ascending or descending key order and all at one revision.
+   * Entries are fetched page by page while the stream is consumed, so a range of any size needs
+   * little memory. This method blocks until the revision is determined, which may need a quorum.
+   * The pages are then read from this member alone, by the thread that consumes the stream. The
+   * stream need not be closed.
    *
    * <p>If the revision is compacted before the stream has been consumed, the stream operation that
    * fetches the next page throws {@link CompactedException}. If the store is closed before the
@@ -166,7 +167,8 @@ public interface KeyValueStore {
    *
    * @throws CompactedException if the options name a revision below the compact revision
    * @throws FutureRevisionException if the options name a revision above the current one
-   * @throws InvalidArgumentException if the options ask for another order, or only for the count
+   * @throws InvalidArgumentException if the options sort by something other than the key, or ask
+   *     only for the count
    */
   Stream<KeyValue> stream(KeyRange range, UnaryOperator<RangeOptions> options);
 

@@ -1,5 +1,6 @@
 package io.replistore.core.internal.frontend;
 
+import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.error.InvalidArgumentException;
@@ -15,7 +16,6 @@ import java.util.Spliterators;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Iterates over a range at one revision. Only one page is in memory at a time, and nothing has to
@@ -23,22 +23,26 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RangeStream implements Iterator<KeyValue> {
   private final Function<KeyRange, RangePage> pages;
+  private final boolean descending;
 
-  /** The part of the range that was not read yet; null if there is none. */
-  private @Nullable KeyRange rest;
+  /** The part of the range that was not read yet. */
+  private KeyRange rest;
 
   private Iterator<KeyValue> page = List.<KeyValue>of().iterator();
 
-  private RangeStream(KeyRange range, Function<KeyRange, RangePage> pages) {
+  private RangeStream(KeyRange range, boolean descending, Function<KeyRange, RangePage> pages) {
     this.pages = pages;
-    this.rest = range.isEmpty() ? null : range;
+    this.descending = descending;
+    this.rest = range;
   }
 
   /** Checks that entries can be streamed in the order asked for. */
   public static void checkOptions(RangeOptions options) {
-    if (!options.sort().equals(Sort.BY_KEY)) {
+    if (options.sort().target() != Sort.Target.KEY) {
       throw new InvalidArgumentException(
-          "sort", options.sort().toString(), "must be ascending key order for a stream");
+          "sort",
+          options.sort().toString(),
+          "must be by key, ascending or descending, for a stream");
     }
     if (options.projection() == Projection.COUNT_ONLY) {
       throw new InvalidArgumentException(
@@ -47,11 +51,12 @@ public final class RangeStream implements Iterator<KeyValue> {
   }
 
   /**
-   * Streams what {@code pages} returns: the first entries of a range, always at the same revision.
+   * Streams what {@code pages} returns: the first entries of a range in the order of {@code
+   * options}, always at the same revision.
    */
   public static Stream<KeyValue> open(
       KeyRange range, RangeOptions options, Function<KeyRange, RangePage> pages) {
-    Iterator<KeyValue> entries = new RangeStream(range, pages);
+    Iterator<KeyValue> entries = new RangeStream(range, options.sort().descending(), pages);
     int traits = Spliterator.ORDERED | Spliterator.DISTINCT | Spliterator.NONNULL;
     Stream<KeyValue> stream =
         StreamSupport.stream(Spliterators.spliteratorUnknownSize(entries, traits), false);
@@ -60,7 +65,7 @@ public final class RangeStream implements Iterator<KeyValue> {
 
   @Override
   public boolean hasNext() {
-    while (!page.hasNext() && rest != null) {
+    while (!page.hasNext() && !rest.isEmpty()) {
       page = readPage(rest).iterator();
     }
     return page.hasNext();
@@ -69,7 +74,12 @@ public final class RangeStream implements Iterator<KeyValue> {
   private List<KeyValue> readPage(KeyRange range) {
     RangePage read = pages.apply(range);
     List<KeyValue> entries = read.keyValues();
-    rest = read.more() ? range.after(entries.getLast().key()) : null;
+    if (read.more()) {
+      Bytes last = entries.getLast().key();
+      rest = descending ? range.before(last) : range.after(last);
+    } else {
+      rest = KeyRange.none();
+    }
     return entries;
   }
 

@@ -25,55 +25,75 @@ final class PageWindows implements Function<KeyRange, RangePage> {
 
   private final Function<KeyRange, RangePage> server;
   private final int keyBytesMax;
+  private final boolean descending;
 
-  /** The exclusive ends of the nested windows, innermost first. */
-  private final Deque<Bytes> ends = new ArrayDeque<>();
+  /** The far edges of the nested windows, innermost first. An edge belongs to the keys above it. */
+  private final Deque<Bytes> edges = new ArrayDeque<>();
 
   private @Nullable Bytes firstKey;
 
-  PageWindows(Function<KeyRange, RangePage> server, int keyBytesMax) {
+  PageWindows(Function<KeyRange, RangePage> server, int keyBytesMax, boolean descending) {
     this.server = server;
     this.keyBytesMax = keyBytesMax;
+    this.descending = descending;
   }
 
   @Override
-  public RangePage apply(KeyRange rest) {
-    Bytes start = withinLimit(rest.start());
-    while (start != null && rest.contains(start)) {
-      while (!ends.isEmpty() && ends.getFirst().compareTo(start) <= 0) {
-        ends.pop();
+  public RangePage apply(KeyRange unread) {
+    KeyRange rest = withinLimit(unread);
+    while (!rest.isEmpty()) {
+      while (!edges.isEmpty() && upTo(edges.getFirst(), rest).isEmpty()) {
+        edges.pop();
       }
-      Bytes end = ends.isEmpty() ? rest.endExclusive() : ends.getFirst();
-      RangePage page =
-          server.apply(end == null ? KeyRange.atLeast(start) : KeyRange.closedOpen(start, end));
+      KeyRange window = edges.isEmpty() ? rest : upTo(edges.getFirst(), rest);
+      RangePage page = server.apply(window);
       List<KeyValue> entries = page.keyValues();
       if (!entries.isEmpty()) {
-        boolean more = page.more() || !ends.isEmpty();
+        boolean more = page.more() || !edges.isEmpty();
         if (!page.more()) {
-          ends.poll();
+          edges.poll();
         } else if (page.count() > (long) PAGES_PER_WINDOW * entries.size()) {
-          narrow(entries, end);
+          narrow(entries, descending ? window.start() : window.endExclusive());
         }
         return new RangePage(entries, more, page.count());
       }
-      start = end;
+      rest = edges.isEmpty() ? KeyRange.none() : beyond(edges.getFirst(), rest);
     }
     return new RangePage(List.of(), false, 0);
+  }
+
+  /** The part of {@code range} that the stream reads before it reaches {@code edge}. */
+  private KeyRange upTo(Bytes edge, KeyRange range) {
+    return descending ? from(edge, range) : range.before(edge);
+  }
+
+  private KeyRange beyond(Bytes edge, KeyRange range) {
+    return descending ? range.before(edge) : from(edge, range);
+  }
+
+  /** The part of {@code range} at and above {@code key}, which is not below its start. */
+  private static KeyRange from(Bytes key, KeyRange range) {
+    Bytes end = range.endExclusive();
+    return end == null ? KeyRange.atLeast(key) : KeyRange.atLeast(key).before(end);
   }
 
   /**
    * The successor of a key of the maximum length is too long for a request. If a server with a
    * higher limit has keys that extend it, the request must fail instead of skipping them.
    */
-  private @Nullable Bytes withinLimit(Bytes start) {
-    if (start.length() != keyBytesMax + 1) {
-      return start;
+  private KeyRange withinLimit(KeyRange range) {
+    if (range.start().length() != keyBytesMax + 1) {
+      return range;
     }
-    KeyRange extensions = KeyRange.prefix(start.slice(0, keyBytesMax));
-    return server.apply(extensions).count() > 1 ? start : extensions.endExclusive();
+    KeyRange extensions = KeyRange.prefix(range.start().slice(0, keyBytesMax));
+    if (server.apply(extensions).count() > 1) {
+      return range;
+    }
+    Bytes next = extensions.endExclusive();
+    return next == null ? KeyRange.none() : from(next, range);
   }
 
-  private void narrow(List<KeyValue> page, @Nullable Bytes end) {
+  private void narrow(List<KeyValue> page, @Nullable Bytes edge) {
     if (firstKey == null) {
       firstKey = page.getFirst().key();
     }
@@ -81,13 +101,13 @@ final class PageWindows implements Function<KeyRange, RangePage> {
     int length = lastKey.length();
     BigInteger last = number(lastKey, length);
     BigInteger limit =
-        end == null ? BigInteger.ONE.shiftLeft(Byte.SIZE * length) : number(end, length);
-    BigInteger width =
-        limit.subtract(last).shiftRight(1).min(last.subtract(number(firstKey, length)));
+        edge == null ? BigInteger.ONE.shiftLeft(Byte.SIZE * length) : number(edge, length);
+    BigInteger covered = last.subtract(number(firstKey, length)).abs();
+    BigInteger width = limit.subtract(last).abs().shiftRight(1).min(covered);
     if (width.signum() > 0) {
+      BigInteger inner = descending ? last.subtract(width) : last.add(width);
       // The extra bit preserves leading zeros.
-      ends.push(
-          Bytes.of(last.add(width).setBit(Byte.SIZE * length).toByteArray()).slice(1, length + 1));
+      edges.push(Bytes.of(inner.setBit(Byte.SIZE * length).toByteArray()).slice(1, length + 1));
     }
   }
 

@@ -83,8 +83,9 @@ record RemoteKeyValues(KeyValueRequests requests, Waits waits, StoreLimits limit
   public Stream<KeyValue> stream(KeyRange range, UnaryOperator<RangeOptions> options) {
     RangeOptions chosen = options.apply(RangeOptions.DEFAULT);
     RangeStream.checkOptions(chosen);
+    Pages pages = new Pages(range, chosen);
     return RangeStream.open(
-        range, chosen, new PageWindows(new Pages(range, chosen), limits.keyBytesMax()));
+        range, chosen, new PageWindows(pages, limits.keyBytesMax(), chosen.sort().descending()));
   }
 
   /** Reads the first page at once, which fixes the revision and reports errors to the caller. */
