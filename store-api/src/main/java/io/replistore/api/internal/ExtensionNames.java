@@ -29,6 +29,9 @@ public final class ExtensionNames {
   /** Lets a put carry its key's TTL. */
   public static final String KEY_TTL = "key-ttl";
 
+  /** Lets the count of a range end with the first entry beyond the limit. */
+  public static final String UNCOUNTED = "uncounted";
+
   /** Asks for the newest revision of an age in milliseconds. */
   public static final String OLDER_THAN = "older-than";
 

@@ -5,6 +5,7 @@ import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.Revision;
 import io.replistore.api.cluster.TimingListener.Operation;
+import io.replistore.api.internal.UncountedRanges;
 import io.replistore.api.kv.AsyncKeyValueStore;
 import io.replistore.api.kv.CompactOptions;
 import io.replistore.api.kv.CompactResult;
@@ -108,7 +109,7 @@ final class EngineKeyValueStore implements KeyValueStore {
     return new Async(callbacks);
   }
 
-  private final class Async implements AsyncKeyValueStore {
+  private final class Async implements AsyncKeyValueStore, UncountedRanges {
     private final Callbacks callbacks;
 
     Async(Callbacks callbacks) {
@@ -145,6 +146,16 @@ final class EngineKeyValueStore implements KeyValueStore {
     @Override
     public CompletableFuture<RangeResult> range(
         KeyRange range, UnaryOperator<RangeOptions> options) {
+      return range(range, options, true);
+    }
+
+    @Override
+    public CompletableFuture<RangeResult> uncountedRange(KeyRange range, RangeOptions options) {
+      return range(range, _ -> options, false);
+    }
+
+    private CompletableFuture<RangeResult> range(
+        KeyRange range, UnaryOperator<RangeOptions> options, boolean countsAll) {
       requests.validator().checkRange(range);
       RangeOptions chosen = options.apply(RangeOptions.DEFAULT);
       return reader
@@ -154,7 +165,7 @@ final class EngineKeyValueStore implements KeyValueStore {
               () ->
                   callbacks.afterUsing(
                       () -> reader.whenReady(chosen.read()),
-                      (ready, use) -> reader.range(range, chosen, use)));
+                      (ready, use) -> reader.range(range, chosen, countsAll, use)));
     }
 
     @Override

@@ -13,8 +13,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the pages of a stream from narrow windows of its range. A server counts all keys of a
- * requested range, whatever the limit, so asking for the whole rest each time is quadratic.
+ * Reads the pages of a stream from narrow windows of its range. etcd counts all keys of a requested
+ * range, whatever the limit, so asking for the whole rest each time is quadratic. A gateway that
+ * omits this count reports no crowded window, and so gets none.
  *
  * <p>Keys are treated as fractions. A crowded window gets an inner one that is at most half as
  * wide, and no wider than what the stream has covered, which skips a prefix common to all keys.

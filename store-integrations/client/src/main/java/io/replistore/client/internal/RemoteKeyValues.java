@@ -112,7 +112,8 @@ record RemoteKeyValues(KeyValueRequests requests, Waits waits, StoreLimits limit
     private RangeResult read(KeyRange rest) {
       while (true) {
         try {
-          return BlockingWaits.result(sendRange(rest, o -> options));
+          return BlockingWaits.result(
+              requests.page(new Op.Range(rest, options), waits.deadline(options.read().timeout())));
         } catch (ResponseTooLargeException e) {
           if (options.limit() == 1) {
             throw e;

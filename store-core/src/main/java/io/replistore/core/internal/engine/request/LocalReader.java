@@ -121,19 +121,24 @@ public final class LocalReader {
   }
 
   public RangeResult range(KeyRange range, RangeOptions options) {
-    return range(range, options, response -> {});
+    return range(range, options, true, response -> {});
   }
 
-  /** Reads the range and passes the response to {@code use} before releasing its memory budget. */
-  public RangeResult range(KeyRange range, RangeOptions options, Consumer<RangeResult> use) {
+  /**
+   * Reads the range and passes the response to {@code use} before releasing its memory budget.
+   *
+   * @param countsAll whether to count the keys beyond the limit
+   */
+  public RangeResult range(
+      KeyRange range, RangeOptions options, boolean countsAll, Consumer<RangeResult> use) {
     return state
         .responses()
-        .give(meter -> state.read(view -> range(view, range, options, meter)), use);
+        .give(meter -> state.read(view -> range(view, range, options, meter, countsAll)), use);
   }
 
   private RangeResult range(
-      ReadView view, KeyRange range, RangeOptions options, ResponseSize meter) {
-    RangePage page = RangeReader.read(view, range, options, meter);
+      ReadView view, KeyRange range, RangeOptions options, ResponseSize meter, boolean countsAll) {
+    RangePage page = RangeReader.read(view, range, options, meter, countsAll);
     return new RangeResult(header(view.revision()), page.keyValues(), page.more(), page.count());
   }
 

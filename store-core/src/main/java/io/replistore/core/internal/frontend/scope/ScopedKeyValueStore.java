@@ -4,6 +4,7 @@ import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.Revision;
+import io.replistore.api.internal.UncountedRanges;
 import io.replistore.api.kv.AsyncKeyValueStore;
 import io.replistore.api.kv.CompactOptions;
 import io.replistore.api.kv.CompactResult;
@@ -68,7 +69,7 @@ record ScopedKeyValueStore(
       KeyPrefix prefix,
       NamespacedResponses responses,
       Restriction restriction)
-      implements AsyncKeyValueStore {
+      implements AsyncKeyValueStore, UncountedRanges {
     @Override
     public CompletableFuture<PutResult> put(
         Bytes key, Bytes value, UnaryOperator<PutOptions> options) {
@@ -94,6 +95,13 @@ record ScopedKeyValueStore(
     public CompletableFuture<RangeResult> range(
         KeyRange range, UnaryOperator<RangeOptions> options) {
       return responses.later(() -> store.range(prefix.whole(range), options), responses::range);
+    }
+
+    @Override
+    public CompletableFuture<RangeResult> uncountedRange(KeyRange range, RangeOptions options) {
+      return responses.later(
+          () -> UncountedRanges.of(store).uncountedRange(prefix.whole(range), options),
+          responses::range);
     }
 
     @Override

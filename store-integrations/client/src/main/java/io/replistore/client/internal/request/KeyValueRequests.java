@@ -129,6 +129,16 @@ public final class KeyValueRequests {
   }
 
   public CompletableFuture<RangeResult> range(Op.Range read, Deadline deadline) {
+    return range(read, Map.of(), deadline);
+  }
+
+  /** Reads a page of a stream. A gateway does not count the rest of the range for it; etcd does. */
+  public CompletableFuture<RangeResult> page(Op.Range read, Deadline deadline) {
+    return range(read, Map.of(ExtensionNames.UNCOUNTED, "1"), deadline);
+  }
+
+  private CompletableFuture<RangeResult> range(
+      Op.Range read, Map<String, String> extensions, Deadline deadline) {
     validator.checkRange(read.range());
     GetOptions options = read.options().read();
     CompletableFuture<RangeResult> result =
@@ -140,11 +150,12 @@ public final class KeyValueRequests {
                 calls
                     .send(
                         new Call<>(
-                            "this read",
-                            kind,
-                            KVGrpc.getRangeMethod(),
-                            Requests.range(read, kind == Kind.SERIALIZABLE),
-                            KvPb.RangeResponse::getHeader),
+                                "this read",
+                                kind,
+                                KVGrpc.getRangeMethod(),
+                                Requests.range(read, kind == Kind.SERIALIZABLE),
+                                KvPb.RangeResponse::getHeader)
+                            .with(extensions, replies -> {}),
                         deadline)
                     .thenApply(response ->
                         Responses.range(position.header(response.getHeader()), response)));

@@ -3,10 +3,14 @@ package io.replistore.gateway.service.kv;
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.Revision;
+import io.replistore.api.internal.ExtensionNames;
+import io.replistore.api.internal.UncountedRanges;
 import io.replistore.api.kv.AsyncKeyValueStore;
 import io.replistore.api.kv.CompactResult;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.PutResult;
+import io.replistore.api.kv.RangeOptions;
+import io.replistore.api.kv.RangeResult;
 import io.replistore.api.kv.TxnOptions;
 import io.replistore.api.kv.TxnResult;
 import io.replistore.gateway.service.Call;
@@ -63,11 +67,14 @@ public final class KeyValueCalls {
           .get(range.start(), o -> caller.limited(Reads.getOptions(request)))
           .thenApply(result -> Reads.response(request, result, context.header(result.header())));
     }
-    return caller
-        .async()
-        .kv()
-        .range(range, o -> caller.limited(Reads.rangeOptions(request)))
-        .thenApply(result -> Reads.response(request, result, context.header(result.header())));
+    AsyncKeyValueStore kv = caller.async().kv();
+    RangeOptions options = caller.limited(Reads.rangeOptions(request));
+    CompletableFuture<RangeResult> read =
+        caller.extensions().get(ExtensionNames.UNCOUNTED) == null
+            ? kv.range(range, _ -> options)
+            : UncountedRanges.of(kv).uncountedRange(range, options);
+    return read.thenApply(
+        result -> Reads.response(request, result, context.header(result.header())));
   }
 
   private CompletableFuture<PutResponse> put(PutRequest request, Caller caller) {

@@ -35,6 +35,19 @@ public final class RangeReader {
    */
   public static RangePage read(
       KeyReader reader, KeyRange range, RangeOptions options, ResponseSize meter) {
+    return read(reader, range, options, meter, true);
+  }
+
+  /**
+   * The same, but unless {@code countsAll}, a read in key order counts only the keys that it
+   * visits.
+   */
+  public static RangePage read(
+      KeyReader reader,
+      KeyRange range,
+      RangeOptions options,
+      ResponseSize meter,
+      boolean countsAll) {
     long at = options.read().atRevision().map(Revision::value).orElse(reader.revision());
     reader.checkReadable(at);
     if (range.isEmpty()) {
@@ -53,7 +66,7 @@ public final class RangeReader {
     }
     try (Scan scan = new Scan(reader, range, at, Direction.of(options.sort()))) {
       RangePage first = readInKeyOrder(reader, scan.cursor(), options, meter);
-      if (!first.more()) {
+      if (!first.more() || !countsAll) {
         return first;
       }
       scan.passed = first.count();
