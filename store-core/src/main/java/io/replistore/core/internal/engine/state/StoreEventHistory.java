@@ -10,11 +10,9 @@ import io.replistore.core.internal.store.watch.EventHistory;
 /** The history of a multi-version store, as watchers read it. */
 final class StoreEventHistory implements EventHistory {
   private final MvccStore store;
-  private final EventReader reader;
 
   StoreEventHistory(MvccStore store) {
     this.store = store;
-    this.reader = new EventReader(store);
   }
 
   @Override
@@ -23,10 +21,13 @@ final class StoreEventHistory implements EventHistory {
   }
 
   @Override
-  public Page read(KeyRange range, long from, EventFilter filter, int eventsMax) {
+  public Reader reader(KeyRange range, EventFilter filter) {
     EventSelection selection =
         new EventSelection(range, filter.puts(), filter.deletes(), filter.previous());
-    EventReader.Page page = reader.read(selection, from, eventsMax);
-    return new Page(page.events(), page.next());
+    EventReader reader = new EventReader(store, selection);
+    return (from, eventsMax) -> {
+      EventReader.Page page = reader.read(from, eventsMax);
+      return new Page(page.events(), page.next());
+    };
   }
 }

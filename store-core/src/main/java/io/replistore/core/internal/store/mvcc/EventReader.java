@@ -1,7 +1,6 @@
 package io.replistore.core.internal.store.mvcc;
 
 import io.replistore.api.Bytes;
-import io.replistore.api.KeyRange;
 import io.replistore.api.Revision;
 import io.replistore.api.error.CompactedException;
 import io.replistore.api.error.CorruptionException;
@@ -13,25 +12,15 @@ import io.replistore.core.internal.store.storage.StorageIterator;
 import io.replistore.core.internal.store.storage.Table;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads past changes from the storage for watchers that are catching up. Thread-safe. */
+/** Reads past changes from the storage for one watcher that is catching up. Not thread-safe. */
 public final class EventReader {
   /** A page ends after this many records, even if only a few of them are in the range. */
   private static final int RECORDS_MAX = 10_000;
 
-  /**
-   * After scanning this many records, check whether the range has fewer versions than this limit.
-   * So few versions can be found in the index without reading the changes to all other keys.
-   */
-  private static final int VERSIONS_MAX = 1_000;
-
-  /**
-   * A page ends after this many bytes of events. Skipping this many bytes of unrelated changes also
-   * triggers the check described at {@link #VERSIONS_MAX}.
-   */
+  /** A page ends after this many bytes of events. */
   private static final long BYTES_MAX = 1 << 20;
 
   /** A page ends after this many bytes of changes that are not in the range. */
@@ -43,13 +32,24 @@ public final class EventReader {
    */
   static final long REVISION_BYTES_MAX = 8 << 20;
 
-  /** A seek is cheaper than stepping over more old versions than this, or over their tombstones. */
-  private static final int STEPS_PER_SEEK = 4;
+  /** The changes that a search holds, in 8 bytes each. */
+  private static final int FOUND_MAX = 1 << 16;
 
   private final MvccStore store;
+  private final EventSelection selection;
+  private final int foundMax;
 
-  public EventReader(MvccStore store) {
+  /** Continues from page to page, because a large range takes longer than one page may. */
+  private @Nullable ChangeSearch search;
+
+  public EventReader(MvccStore store, EventSelection selection) {
+    this(store, selection, FOUND_MAX);
+  }
+
+  EventReader(MvccStore store, EventSelection selection, int foundMax) {
+    this.foundMax = foundMax;
     this.store = store;
+    this.selection = selection;
   }
 
   /**
@@ -61,26 +61,28 @@ public final class EventReader {
   public record Page(List<Event> events, long next) {}
 
   /**
-   * Reads the changes in {@code selection} from revision {@code from} on, up to the end of the
-   * revision in which {@code eventsMax}, or 1 MiB, is reached. A revision that is too large for the
-   * heap is a page by itself, and its events are a {@link io.replistore.api.StoredList}.
+   * Reads the selected changes from revision {@code from} on, up to the end of the revision in
+   * which {@code eventsMax}, or 1 MiB, is reached. A revision that is too large for the heap is a
+   * page by itself, and its events are a {@link io.replistore.api.StoredList}.
    *
    * @throws CompactedException if {@code from} is below the compact revision
    */
-  public Page read(EventSelection selection, long from, int eventsMax) {
+  public Page read(long from, int eventsMax) {
     return store.read(view -> {
       checkReadable(view, from);
-      return selection.range().isSingle()
-          ? readVersions(
-              view,
-              selection,
-              versions(view, selection.range().start(), from, eventsMax),
-              eventsMax)
-          : readRange(view, selection, from, eventsMax);
+      Page page =
+          selection.range().isSingle()
+              ? readVersions(
+                  view, versions(view, selection.range().start(), from, eventsMax), eventsMax)
+              : readRange(view, from, eventsMax);
+      if (page.next() > view.revision()) {
+        search = null;
+      }
+      return page;
     });
   }
 
-  private Page readRange(ReadView view, EventSelection selection, long from, int eventsMax) {
+  private Page readRange(ReadView view, long from, int eventsMax) {
     List<Event> events = new ArrayList<>();
     try (StorageIterator records =
         view.snapshot().iterator(Table.REVISIONS, RevisionCodec.lowest(from), null)) {
@@ -89,9 +91,9 @@ public final class EventReader {
       int before = 0; // how many events are of earlier revisions, and their size
       long bytesBefore = 0;
       long passed = 0; // bytes of skipped records
-      boolean mayHaveFew = true;
-      for (int checked = 0; records.isValid(); records.next(), checked++) {
-        long main = RevisionCodec.main(records.key());
+      for (int checked = 0; records.isValid(); checked++) {
+        byte[] key = records.key();
+        long main = RevisionCodec.main(key);
         if (main != last) {
           if (events.size() >= eventsMax
               || checked >= RECORDS_MAX
@@ -103,15 +105,12 @@ public final class EventReader {
           before = events.size();
           bytesBefore = bytes;
         }
-        if (mayHaveFew && (checked >= VERSIONS_MAX || passed >= BYTES_MAX)) {
-          Versions few = fewVersions(view, selection.range(), from);
-          if (few != null) {
-            return readVersions(view, selection, few, eventsMax);
-          }
-          mayHaveFew = false;
+        if (search == null || !search.covers(view, main)) {
+          search = new ChangeSearch(view, selection, main, foundMax);
         }
         byte[] record = records.value();
-        if (selection.includes(record)) {
+        boolean isEvent = selection.includes(record);
+        if (isEvent) {
           Event event = selection.event(view, record, main);
           bytes += EventSelection.bytes(event);
           if (bytes - bytesBefore > REVISION_BYTES_MAX && events.size() > before) {
@@ -120,8 +119,17 @@ public final class EventReader {
                 : new Page(StoredRevision.of(store, view, selection, main), main + 1);
           }
           events.add(event);
+          search.onEvent();
         } else {
           passed += record.length;
+          search.onSkipped(view, main, record.length);
+        }
+        byte[] target = search.covers(view, main) && search.isComplete() ? search.after(key) : null;
+        // Events often follow each other, and a step is cheaper than a seek.
+        if (target == null || (isEvent && RevisionCodec.main(target) <= main + 1)) {
+          records.next();
+        } else {
+          records.seek(target);
         }
       }
     }
@@ -129,8 +137,7 @@ public final class EventReader {
   }
 
   /** Reads a page from versions that were already found in the index. */
-  private static Page readVersions(
-      ReadView view, EventSelection selection, Versions versions, int eventsMax) {
+  private Page readVersions(ReadView view, Versions versions, int eventsMax) {
     List<Event> events = new ArrayList<>();
     long last = 0;
     long bytes = 0;
@@ -149,38 +156,8 @@ public final class EventReader {
     return new Page(events, versions.next());
   }
 
-  /** The versions of some keys, from a start revision up to but excluding {@code next}. */
+  /** The versions of a key, from a start revision up to but excluding {@code next}. */
   private record Versions(List<IndexEntry> oldestFirst, long next) {}
-
-  /**
-   * All versions in {@code range} from revision {@code from} on; null if the range has too many.
-   */
-  private static @Nullable Versions fewVersions(ReadView view, KeyRange range, long from) {
-    List<IndexEntry> versions = new ArrayList<>();
-    byte[] start = HistoryCodec.start(range.start());
-    byte[] end = HistoryCodec.end(range.endExclusive());
-    long bytes = 0;
-    try (StorageIterator all = view.snapshot().iterator(Table.INDEX, start, end)) {
-      for (int checked = 0; all.isValid(); checked++) {
-        byte[] key = all.key();
-        IndexEntry version = HistoryCodec.decode(all.value(), HistoryCodec.mod(key));
-        bytes += key.length + version.valueLength();
-        if (checked == VERSIONS_MAX || bytes > BYTES_MAX) {
-          return null;
-        }
-        if (version.mod() >= from) {
-          versions.add(version);
-        }
-        if (version.mod() <= from && version.version() > STEPS_PER_SEEK) {
-          all.seek(HistoryCodec.after(HistoryCodec.decodeKey(key)));
-        } else {
-          all.next();
-        }
-      }
-    }
-    versions.sort(Comparator.comparingLong(IndexEntry::mod).thenComparingInt(IndexEntry::sub));
-    return new Versions(versions, Math.max(from, view.revision() + 1));
-  }
 
   /**
    * Finds at most {@code max} versions of {@code key}. The index is sorted newest first, but the

@@ -15,18 +15,27 @@ public interface EventHistory {
   long currentRevision();
 
   /**
-   * Reads the changes in {@code range} from revision {@code from} on, in order. One call scans a
-   * bounded number of changes, so a page may be empty although more changes follow. A page never
-   * ends inside a revision.
+   * Returns a reader of the changes in {@code range}. It holds nothing that has to be closed.
    *
    * @param filter selects the events, and whether they carry the previous entry or the reason why
    *     that entry is missing; otherwise they have {@link Event.Previous#NOT_REQUESTED}
-   * @param eventsMax a soft limit; a single revision may exceed it
-   * @throws CompactedException if {@code from} is below the compact revision
-   * @throws UnavailableException if the history is temporarily unreadable, for example during a
-   *     snapshot install; the watcher retries shortly
    */
-  Page read(KeyRange range, long from, EventFilter filter, int eventsMax);
+  Reader reader(KeyRange range, EventFilter filter);
+
+  /** Reads pages, and is fastest if each begins where the last one ended. Not thread-safe. */
+  interface Reader {
+    /**
+     * Reads the changes from revision {@code from} on, in order. One call scans a bounded number of
+     * changes, so a page may be empty although more changes follow. A page never ends inside a
+     * revision.
+     *
+     * @param eventsMax a soft limit; a single revision may exceed it
+     * @throws CompactedException if {@code from} is below the compact revision
+     * @throws UnavailableException if the history is temporarily unreadable, for example during a
+     *     snapshot install; the watcher retries shortly
+     */
+    Page read(long from, int eventsMax);
+  }
 
   /**
    * A part of the history.

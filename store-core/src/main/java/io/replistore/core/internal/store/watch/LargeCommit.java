@@ -16,9 +16,9 @@ record LargeCommit(EventHistory history, HubLock lock, WatcherRegistry registry)
   /** Delivers the events after the head, up to {@code revision}. */
   void deliver(long revision) {
     if (begin(revision)) {
+      EventHistory.Reader reader = history.reader(KeyRange.all(), EventFilter.ALL);
       for (long from = registry.head() + 1; from <= revision; ) {
-        EventHistory.Page page =
-            history.read(KeyRange.all(), from, EventFilter.ALL, PART_EVENTS_MAX);
+        EventHistory.Page page = reader.read(from, PART_EVENTS_MAX);
         List<Event> events = page.events();
         for (int i = 0; i < events.size(); i += PART_EVENTS_MAX) {
           int end = Math.min(i + PART_EVENTS_MAX, events.size());

@@ -46,6 +46,8 @@ final class WatcherTask implements CallTracker.Caller {
   private final long progressIntervalNanos;
   // Written by the thread that has the turn.
   private volatile long lastSentNanos;
+  // Used by the thread that has the turn. Most watchers never need one.
+  private EventHistory.@Nullable Reader history;
 
   /**
    * A step of a turn.
@@ -170,8 +172,10 @@ final class WatcherTask implements CallTracker.Caller {
     }
     long held = CatchUpBudget.UNREAD_BYTES;
     try {
-      EventHistory.Page page =
-          hub.history().read(watcher.range(), from, watcher.filter(), PAGE_EVENTS_MAX);
+      if (history == null) {
+        history = hub.history().reader(watcher.range(), watcher.filter());
+      }
+      EventHistory.Page page = history.read(from, PAGE_EVENTS_MAX);
       long bytes = CatchUpBudget.bytes(page.events());
       space.resize(held, bytes);
       held = bytes;

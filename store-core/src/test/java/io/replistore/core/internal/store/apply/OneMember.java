@@ -94,7 +94,7 @@ final class OneMember implements AutoCloseable {
         bytes += sizeOf(entry);
       }
       for (long from = compacted + 1; from <= view.revision(); ) {
-        EventReader.Page page = new EventReader(store).read(ALL, from, 100);
+        EventReader.Page page = new EventReader(store, ALL).read(from, 100);
         for (Event event : page.events()) {
           bytes += sizeOf(event.keyValue());
         }

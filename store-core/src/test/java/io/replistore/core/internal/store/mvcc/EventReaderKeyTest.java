@@ -25,7 +25,6 @@ class EventReaderKeyTest {
   private final StepCounter counter = new StepCounter();
   private final MvccStore store =
       new MvccStore(counter.counting(new InMemoryStorage()), new NoCommitListener(), 1);
-  private final EventReader reader = new EventReader(store);
   private long index;
 
   @AfterEach
@@ -97,8 +96,9 @@ class EventReaderKeyTest {
   /** All events from revision {@code from} on, page by page. */
   private List<Event> read(EventSelection selection, long from, int eventsMax) {
     List<Event> events = new ArrayList<>();
+    EventReader reader = new EventReader(store, selection);
     for (long next = from; next <= store.revision(); ) {
-      EventReader.Page page = reader.read(selection, next, eventsMax);
+      EventReader.Page page = reader.read(next, eventsMax);
       assertThat(page.next()).isGreaterThan(next);
       for (Event event : page.events()) {
         assertThat(event.revision().value()).isBetween(next, page.next() - 1);
@@ -151,7 +151,8 @@ class EventReaderKeyTest {
     putAlone(key(1));
     long before = counter.steps();
 
-    EventReader.Page page = reader.read(selection(KeyRange.single(key(1)), 7), 2, 512);
+    EventReader.Page page =
+        new EventReader(store, selection(KeyRange.single(key(1)), 7)).read(2, 512);
     assertThat(page.events()).hasSize(2);
     assertThat(page.next()).isEqualTo(store.revision() + 1);
     assertThat(counter.steps() - before).isLessThan(10);
@@ -174,14 +175,14 @@ class EventReaderKeyTest {
     List<Event> all = read(selection(KeyRange.all(), 7), 2, 1000);
     long before = counter.steps();
 
-    EventReader.Page page = reader.read(selection(some, 7), 2, 512);
+    EventReader.Page page = new EventReader(store, selection(some, 7)).read(2, 512);
     assertThat(page.events())
         .isEqualTo(all.stream().filter(event -> some.contains(event.key())).toList())
         .hasSize(20 * (KEYS - 2));
     assertThat(page.next()).isEqualTo(store.revision() + 1);
     assertThat(counter.steps() - before).isLessThan(1_100);
 
-    EventReader.Page first = reader.read(selection(some, 7), 2, 10);
+    EventReader.Page first = new EventReader(store, selection(some, 7)).read(2, 10);
     assertThat(first.events()).hasSize(12).isEqualTo(page.events().subList(0, 12));
   }
 
@@ -197,7 +198,8 @@ class EventReaderKeyTest {
     putAlone(key(2));
     long before = counter.bytes();
 
-    EventReader.Page page = reader.read(selection(KeyRange.closedOpen(key(1), key(3)), 7), 2, 512);
+    EventReader.Page page =
+        new EventReader(store, selection(KeyRange.closedOpen(key(1), key(3)), 7)).read(2, 512);
     assertThat(page.events()).hasSize(1);
     assertThat(counter.bytes() - before).isLessThan(2 << 20);
   }

@@ -35,8 +35,8 @@ class EventReaderTest {
   }
 
   private EventReader.Page read(KeyRange range, boolean previous, int eventsMax) {
-    return new EventReader(store)
-        .read(new EventSelection(range, true, true, previous), FROM, eventsMax);
+    return new EventReader(store, new EventSelection(range, true, true, previous))
+        .read(FROM, eventsMax);
   }
 
   private void assertPage(EventReader.Page page, int events, long next) {

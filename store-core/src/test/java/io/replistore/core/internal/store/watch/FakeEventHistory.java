@@ -175,7 +175,11 @@ final class FakeEventHistory implements EventHistory {
   }
 
   @Override
-  public Page read(KeyRange range, long from, EventFilter filter, int eventsMax) {
+  public Reader reader(KeyRange range, EventFilter filter) {
+    return (from, eventsMax) -> read(range, from, filter, eventsMax);
+  }
+
+  private Page read(KeyRange range, long from, EventFilter filter, int eventsMax) {
     try {
       return readLocked(range, from, filter, eventsMax);
     } finally {
