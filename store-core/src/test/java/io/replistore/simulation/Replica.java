@@ -251,7 +251,7 @@ final class Replica {
 
   /** The remaining TTL that it reports as the leader. */
   Duration remaining(LeaseId id) {
-    return authority().timeToLive(id, TIMEOUT).join().remaining();
+    return authority().timeToLive(id, false, TIMEOUT).join().remaining();
   }
 
   /** Demotes its lessor. */

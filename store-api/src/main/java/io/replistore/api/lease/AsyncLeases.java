@@ -32,4 +32,7 @@ public interface AsyncLeases {
 
   /** Reads the remaining TTL and the keys of a lease; see {@link Leases#timeToLive(LeaseId)}. */
   CompletableFuture<LeaseStatus> timeToLive(LeaseId id);
+
+  /** Reads the remaining TTL of a lease; see {@link Leases#timeToLiveWithoutKeys(LeaseId)}. */
+  CompletableFuture<LeaseStatus> timeToLiveWithoutKeys(LeaseId id);
 }

@@ -15,7 +15,7 @@ import java.util.List;
  * @param remaining how long the lease lives without a renewal; zero if it has expired and its keys
  *     are about to be deleted. After a leader change this can exceed the granted TTL, to compensate
  *     for the time in which the lease could not be renewed
- * @param keys the keys that are attached to the lease, in order
+ * @param keys the keys that are attached to the lease, in order; empty if they were not requested
  */
 public record LeaseStatus(
     Header header, LeaseId id, Duration granted, Duration remaining, List<Bytes> keys)

@@ -109,6 +109,14 @@ public interface Leases {
   LeaseStatus timeToLive(LeaseId id);
 
   /**
+   * Like {@link #timeToLive}, but {@link LeaseStatus#keys()} is empty, so the cost does not depend
+   * on the number of attached keys.
+   *
+   * @throws LeaseNotFoundException if there is no such lease
+   */
+  LeaseStatus timeToLiveWithoutKeys(LeaseId id);
+
+  /**
    * Returns the leases that this member knows. Does not block, and needs no quorum; recent changes
    * may be missing.
    *

@@ -30,8 +30,8 @@ final class NodeLeases implements LeaseAuthority, LocalRenewals {
   }
 
   @Override
-  public CompletableFuture<LeaseStatus> timeToLive(LeaseId id, Duration timeout) {
-    return node.atLeader(timeout, () -> log.leases().timeToLive(id, timeout));
+  public CompletableFuture<LeaseStatus> timeToLive(LeaseId id, boolean withKeys, Duration timeout) {
+    return node.atLeader(timeout, () -> log.leases().timeToLive(id, withKeys, timeout));
   }
 
   @Override

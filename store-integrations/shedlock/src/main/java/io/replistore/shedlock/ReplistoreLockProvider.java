@@ -156,7 +156,7 @@ public final class ReplistoreLockProvider implements ExtensibleLockProvider, Aut
    */
   private boolean hasExpiredByLease(KeyValue lock) {
     try {
-      LeaseStatus lease = store.leases().timeToLive(lock.lease());
+      LeaseStatus lease = store.leases().timeToLiveWithoutKeys(lock.lease());
       return age(lease).compareTo(LockValue.rest(lock.value()).orElse(lease.granted())) >= 0;
     } catch (LeaseNotFoundException e) {
       return true; // It has just expired.
@@ -288,7 +288,8 @@ public final class ReplistoreLockProvider implements ExtensibleLockProvider, Aut
         return 0;
       }
       try {
-        Duration byStore = atLeast.minus(age(store.leases().timeToLive(leases.getFirst())));
+        Duration byStore =
+            atLeast.minus(age(store.leases().timeToLiveWithoutKeys(leases.getFirst())));
         return Collections.min(List.of(left, byStore)).plusNanos(999_999).toMillis();
       } catch (LeaseNotFoundException e) {
         return 0; // lockAtMostFor is over, and lockAtLeastFor is no longer than that.

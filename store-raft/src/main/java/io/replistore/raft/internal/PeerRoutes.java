@@ -37,7 +37,11 @@ record PeerRoutes(
         new Route<>(PeerCall.PROPOSE_ALL, writes::proposeAll, this::commitFor),
         new Route<>(PeerCall.KEEP_ALIVE, (id, from) -> leases.renewHere(id, from.timeout())),
         new Route<>(PeerCall.KEEP_ALIVE_ALL, (ids, from) -> leases.renewAll(ids, from.timeout())),
-        new Route<>(PeerCall.TIME_TO_LIVE, (id, from) -> leases.timeToLiveHere(id, from.timeout())),
+        new Route<>(
+            PeerCall.TIME_TO_LIVE, (id, from) -> leases.timeToLiveHere(id, true, from.timeout())),
+        new Route<>(
+            PeerCall.TIME_TO_LIVE_WITHOUT_KEYS,
+            (id, from) -> leases.timeToLiveHere(id, false, from.timeout())),
         new Route<>(PeerCall.TRANSFER_LEADERSHIP, (target, from) -> transfers.start(target)),
         Route.immediate(PeerCall.RELEASE, (term, from) -> transfers.release(term)),
         Route.immediate(PeerCall.REPORT, (sender, from) -> control.reportTo(sender, from.header())),

@@ -123,11 +123,11 @@ final class EngineLeases implements Leases, LeaseTimeouts {
                 authority.get().keepAlive(id, timeout), RENEWAL_TIMEOUT, state.store()::revision));
   }
 
-  private CompletableFuture<LeaseStatus> status(LeaseId id) {
+  private CompletableFuture<LeaseStatus> status(LeaseId id, boolean withKeys) {
     return queryAuthority(
         Operation.LEASE_TIME_TO_LIVE,
         admissions.questions,
-        () -> readYourWrites.result(authority.get().timeToLive(id, timeout), timeout));
+        () -> readYourWrites.result(authority.get().timeToLive(id, withKeys, timeout), timeout));
   }
 
   /** Queries the lease authority, unless the store has stopped serving. */
@@ -142,7 +142,13 @@ final class EngineLeases implements Leases, LeaseTimeouts {
   @Override
   public LeaseStatus timeToLive(LeaseId id) {
     Objects.requireNonNull(id, "id");
-    return BlockingCalls.forRead(status(id), timeout);
+    return BlockingCalls.forRead(status(id, true), timeout);
+  }
+
+  @Override
+  public LeaseStatus timeToLiveWithoutKeys(LeaseId id) {
+    Objects.requireNonNull(id, "id");
+    return BlockingCalls.forRead(status(id, false), timeout);
   }
 
   private CompletableFuture<Void> whenReadable() {
@@ -224,7 +230,13 @@ final class EngineLeases implements Leases, LeaseTimeouts {
     @Override
     public CompletableFuture<LeaseStatus> timeToLive(LeaseId id) {
       Objects.requireNonNull(id, "id");
-      return callbacks.after(() -> status(id), Function.identity());
+      return callbacks.after(() -> status(id, true), Function.identity());
+    }
+
+    @Override
+    public CompletableFuture<LeaseStatus> timeToLiveWithoutKeys(LeaseId id) {
+      Objects.requireNonNull(id, "id");
+      return callbacks.after(() -> status(id, false), Function.identity());
     }
 
     @Override

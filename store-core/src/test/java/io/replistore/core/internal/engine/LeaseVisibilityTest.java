@@ -82,7 +82,7 @@ class LeaseVisibilityTest {
   @Test
   void timeToLive_whileTheRevokeIsNotCommitted_findsTheLeaseAsLongAsItsKeys_S8_5() {
     beforeCommit =
-        () -> seen.add(key() + " " + response(() -> authority.timeToLive(LEASE, TIMEOUT)));
+        () -> seen.add(key() + " " + response(() -> authority.timeToLive(LEASE, true, TIMEOUT)));
 
     apply(new Command.LeaseRevoke(LEASE));
 

@@ -54,7 +54,7 @@ public final class LeasesGuide {
 
     clock.advance(Duration.ofSeconds(9));
     store.leases().keepAlive(id);
-    System.out.println(store.leases().timeToLive(id).remaining()); // PT10S
+    System.out.println(store.leases().timeToLiveWithoutKeys(id).remaining()); // PT10S
 
     store.kv().put("/workers/a", "busy", o -> o.keepLease());
     store.leases().revoke(id);

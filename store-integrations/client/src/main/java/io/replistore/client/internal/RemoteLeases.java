@@ -59,6 +59,12 @@ record RemoteLeases(LeaseRequests requests, Waits waits) implements Leases, Leas
   }
 
   @Override
+  public LeaseStatus timeToLiveWithoutKeys(LeaseId id) {
+    return waits.read(
+        Operation.LEASE_TIME_TO_LIVE, () -> requests.timeToLive(id, false, deadline()));
+  }
+
+  @Override
   public LeaseList list() {
     return BlockingWaits.result(requests.list(deadline()));
   }
@@ -108,6 +114,14 @@ record RemoteLeases(LeaseRequests requests, Waits waits) implements Leases, Leas
             Operation.LEASE_TIME_TO_LIVE,
             callbacks,
             () -> requests.timeToLive(id, true, deadline()));
+      }
+
+      @Override
+      public CompletableFuture<LeaseStatus> timeToLiveWithoutKeys(LeaseId id) {
+        return waits.later(
+            Operation.LEASE_TIME_TO_LIVE,
+            callbacks,
+            () -> requests.timeToLive(id, false, deadline()));
       }
     };
   }

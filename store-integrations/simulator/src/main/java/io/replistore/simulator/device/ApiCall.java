@@ -20,8 +20,8 @@ public enum ApiCall {
   REQUEST(
       "KeyValueStore get range stream",
       "AsyncKeyValueStore get range",
-      "Leases keepAlive timeToLive list",
-      "AsyncLeases keepAlive timeToLive",
+      "Leases keepAlive timeToLive timeToLiveWithoutKeys list",
+      "AsyncLeases keepAlive timeToLive timeToLiveWithoutKeys",
       "Watches snapshotAndWatch",
       "KeySpace get entries entriesAfter stream",
       "Coordination openSession ephemeralKey",

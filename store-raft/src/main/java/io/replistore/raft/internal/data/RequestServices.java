@@ -172,8 +172,8 @@ public final class RequestServices implements Proposer, ReadBarrier, LeaseAuthor
   }
 
   @Override
-  public CompletableFuture<LeaseStatus> timeToLive(LeaseId id, Duration timeout) {
-    return accepts(timeout) ? leases.timeToLive(id, timeout) : rejected();
+  public CompletableFuture<LeaseStatus> timeToLive(LeaseId id, boolean withKeys, Duration timeout) {
+    return accepts(timeout) ? leases.timeToLive(id, withKeys, timeout) : rejected();
   }
 
   private boolean accepts(Duration timeout) {

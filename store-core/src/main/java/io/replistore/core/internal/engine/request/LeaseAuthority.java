@@ -16,7 +16,7 @@ public interface LeaseAuthority {
   CompletableFuture<Lease> keepAlive(LeaseId id, Duration timeout);
 
   /** The status of the lease; fails with the exceptions of {@code Leases.timeToLive}. */
-  CompletableFuture<LeaseStatus> timeToLive(LeaseId id, Duration timeout);
+  CompletableFuture<LeaseStatus> timeToLive(LeaseId id, boolean withKeys, Duration timeout);
 
   /** The deadlines, if the sessions of a store without threads can reach them without a request. */
   default LocalRenewals localRenewals() {

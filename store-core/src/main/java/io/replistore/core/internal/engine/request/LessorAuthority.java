@@ -16,6 +16,7 @@ import io.replistore.core.internal.store.lease.Lessor;
 import io.replistore.core.internal.store.mvcc.ReadView;
 import io.replistore.core.internal.store.mvcc.StoredLeases;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -83,15 +84,15 @@ public record LessorAuthority(LocalState state, Lessor lessor, Supplier<Term> te
   }
 
   @Override
-  public CompletableFuture<LeaseStatus> timeToLive(LeaseId id, Duration timeout) {
+  public CompletableFuture<LeaseStatus> timeToLive(LeaseId id, boolean withKeys, Duration timeout) {
     try {
-      return CompletableFuture.completedFuture(status(id));
+      return CompletableFuture.completedFuture(status(id, withKeys));
     } catch (StoreException e) {
       return CompletableFuture.failedFuture(e);
     }
   }
 
-  private LeaseStatus status(LeaseId id) {
+  private LeaseStatus status(LeaseId id, boolean withKeys) {
     // Read first, because a catch-up advances the clock and moves deadlines.
     long before = lessor.timeNanos(term.get().value()).orElse(0);
     try (ReadView view = state.store().read()) {
@@ -103,7 +104,9 @@ public record LessorAuthority(LocalState state, Lessor lessor, Supplier<Term> te
           id,
           Duration.ofMillis(lease.ttlMillis()),
           Duration.ofMillis(remaining),
-          state.responses().give(meter -> StoredLeases.keys(view, id, meter)));
+          withKeys
+              ? state.responses().give(meter -> StoredLeases.keys(view, id, meter))
+              : List.of());
     }
   }
 

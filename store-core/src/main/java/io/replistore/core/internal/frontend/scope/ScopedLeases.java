@@ -74,6 +74,11 @@ record ScopedLeases(Leases leases, NamespacedResponses responses, Restriction re
   }
 
   @Override
+  public LeaseStatus timeToLiveWithoutKeys(LeaseId id) {
+    return responses.of(() -> leases.timeToLiveWithoutKeys(id), responses::lease);
+  }
+
+  @Override
   public LeaseList list() {
     return leases.list();
   }
@@ -126,6 +131,11 @@ record ScopedLeases(Leases leases, NamespacedResponses responses, Restriction re
     @Override
     public CompletableFuture<LeaseStatus> timeToLive(LeaseId id) {
       return responses.later(() -> leases.timeToLive(id), responses::lease);
+    }
+
+    @Override
+    public CompletableFuture<LeaseStatus> timeToLiveWithoutKeys(LeaseId id) {
+      return responses.later(() -> leases.timeToLiveWithoutKeys(id), responses::lease);
     }
 
     @Override

@@ -51,7 +51,7 @@ final class OwnerProbe {
       long sentNanos;
       do {
         sentNanos = ticker.nanos();
-        LeaseStatus status = store.leases().timeToLive(lease);
+        LeaseStatus status = store.leases().timeToLiveWithoutKeys(lease);
         if (probe.isRenewed(
             new Sample(
                 lease, store.status().term(), status.remaining(), sentNanos, ticker.nanos()))) {

@@ -237,7 +237,7 @@ final class Reconciler implements RecipeLoop.Recipe {
     }
     long sentNanos = context.ticker().nanos();
     loop.await(
-        Futures.of(() -> store.async().leases().timeToLive(lease))
+        Futures.of(() -> store.async().leases().timeToLiveWithoutKeys(lease))
             .thenApply(status ->
                 new OwnerProbe.Sample(
                     lease,

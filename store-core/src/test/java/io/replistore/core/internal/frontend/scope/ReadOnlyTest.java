@@ -67,7 +67,8 @@ class ReadOnlyTest {
   /** Every new operation must be classified here as allowed or rejected in a read-only store. */
   @Test
   void operations_areReadsOrRejected() {
-    Set<String> reads = Set.of("get", "range", "stream", "timeToLive", "list");
+    Set<String> reads =
+        Set.of("get", "range", "stream", "timeToLive", "timeToLiveWithoutKeys", "list");
     Stream<String> operations =
         Stream.of(KeyValueStore.class, AsyncKeyValueStore.class, Leases.class, AsyncLeases.class)
             .flatMap(type -> Stream.of(type.getMethods()))

@@ -207,7 +207,7 @@ class EphemeralKeyFaultTest {
         replacing(
             AsyncLeases.class,
             store.async().leases(),
-            "timeToLive",
+            "timeToLiveWithoutKeys",
             CompletableFuture.completedFuture(constant));
     AsyncStore async = replacing(AsyncStore.class, store.async(), "leases", leases);
     EphemeralKey second =

@@ -238,5 +238,10 @@ class SessionLeaseTest {
     public CompletableFuture<LeaseStatus> timeToLive(LeaseId id) {
       throw new UnsupportedOperationException();
     }
+
+    @Override
+    public CompletableFuture<LeaseStatus> timeToLiveWithoutKeys(LeaseId id) {
+      throw new UnsupportedOperationException();
+    }
   }
 }

@@ -109,11 +109,10 @@ public final class LeaseCalls {
 
   private CompletableFuture<LeaseTimeToLiveResponse> timeToLive(
       LeaseTimeToLiveRequest request, Caller caller) {
+    AsyncLeases leases = caller.async().leases();
+    LeaseId id = LeaseId.of(request.getID());
     return ErrorMapping.unlessLeaseUnknown(
-        caller
-            .async()
-            .leases()
-            .timeToLive(LeaseId.of(request.getID()))
+        (request.getKeys() ? leases.timeToLive(id) : leases.timeToLiveWithoutKeys(id))
             .thenCompose(status ->
                 caller
                     .permit()

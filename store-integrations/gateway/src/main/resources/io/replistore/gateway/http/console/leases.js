@@ -8,7 +8,7 @@ const AT_ONCE = 50;
 const KEYS_SHOWN = 5;
 const EVERY_MILLIS = 5_000;
 
-/** More leases than this are listed once, without polling. */
+/** More leases than this, or more keys of one lease, are listed once, without polling. */
 const LISTED_AGAIN_MAX = 1000;
 
 function row({ ID: id, TTL: left = 0, grantedTTL: granted, keys = [] }, isChosen) {
@@ -62,6 +62,7 @@ export function leases() {
   let chosen;
   let ids; // Those of all leases.
   let timer;
+  const manyKeys = new Map(); // By lease ID.
 
   function showMore() {
     limit += AT_ONCE;
@@ -85,13 +86,22 @@ export function leases() {
     more.hidden = !ids || ids.length <= limit;
   }
 
+  async function detail(ID) {
+    const listed = manyKeys.get(ID);
+    const lease = await call("lease/timetolive", { ID, keys: !listed });
+    if (lease.keys?.length > LISTED_AGAIN_MAX) {
+      manyKeys.set(ID, lease.keys);
+    }
+    return listed ? { ...lease, keys: listed } : lease;
+  }
+
   async function read() {
     await list();
     try {
       // The linked lease comes first.
       const others = (ids ?? []).slice(0, limit).filter(id => id !== chosen);
       const shown = chosen ? [chosen, ...others] : others;
-      const details = await Promise.all(shown.map(ID => call("lease/timetolive", { ID, keys: true })));
+      const details = await Promise.all(shown.map(detail));
       // Some may have expired meanwhile.
       const alive = details.filter(lease => lease.TTL !== "-1");
       body.replaceChildren(...alive.map(lease => row(lease, lease.ID === chosen)));
@@ -122,6 +132,7 @@ export function leases() {
       hide();
       chosen = parseId(key);
       ids = undefined;
+      manyKeys.clear();
       timer = true;
       follow();
     },

@@ -159,6 +159,10 @@ public final class PeerCall<Q, R> {
   public static final PeerCall<SpaceReport, SpaceReport> SPACE =
       new PeerCall<>(18, Priority.URGENT, SPACE_REPORT, SPACE_REPORT);
 
+  /** A leader of release 0.8.0 cannot read this. */
+  public static final PeerCall<LeaseId, Outcome> TIME_TO_LIVE_WITHOUT_KEYS =
+      new PeerCall<>(19, Priority.NORMAL, LEASE, OUTCOME);
+
   /** A request or a response without content. */
   public enum Empty {
     VALUE

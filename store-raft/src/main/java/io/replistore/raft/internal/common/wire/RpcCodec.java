@@ -51,9 +51,18 @@ public final class RpcCodec {
     /** The call has failed, and {@code reason} is to be thrown. */
     record Failed(StoreException reason) implements Response {
 
+      /** Must not change, because other releases recognize the error by it. */
+      private static final String UNREADABLE = "the leader could not read the request";
+
       /** The error for a request that is malformed, or of a kind that this release lacks. */
       public static StoreException unreadable(Throwable cause) {
-        return new UnavailableException("the leader could not read the request", cause);
+        return new UnavailableException(UNREADABLE, cause);
+      }
+
+      /** Whether {@code failure} is a peer's {@link #unreadable} error. */
+      public static boolean isUnreadable(Throwable failure) {
+        return failure instanceof UnavailableException
+            && String.valueOf(failure.getMessage()).contains(UNREADABLE);
       }
     }
   }

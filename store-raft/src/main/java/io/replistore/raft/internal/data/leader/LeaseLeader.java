@@ -1,6 +1,7 @@
 package io.replistore.raft.internal.data.leader;
 
 import io.replistore.api.Result;
+import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.LeaseNotFoundException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
@@ -13,6 +14,7 @@ import io.replistore.core.internal.engine.request.LeaseAuthority;
 import io.replistore.raft.internal.common.context.LeaderTracker;
 import io.replistore.raft.internal.common.context.NotLeaderSignal;
 import io.replistore.raft.internal.common.wire.PeerCall;
+import io.replistore.raft.internal.common.wire.RpcCodec;
 import io.replistore.raft.internal.data.read.RaftReadBarrier;
 import java.time.Duration;
 import java.util.List;
@@ -81,10 +83,33 @@ public final class LeaseLeader implements LeaseAuthority {
   }
 
   @Override
-  public CompletableFuture<LeaseStatus> timeToLive(LeaseId id, Duration timeout) {
+  public CompletableFuture<LeaseStatus> timeToLive(LeaseId id, boolean withKeys, Duration timeout) {
     return requests
-        .query(PeerCall.TIME_TO_LIVE, id, left -> timeToLiveHere(id, left), timeout)
-        .thenApply(outcome -> resultOf(outcome, LeaseStatus.class));
+        .query(
+            left -> timeToLiveHere(id, withKeys, left),
+            (leader, left) -> timeToLiveAt(leader, id, withKeys, left),
+            timeout)
+        .thenApply(outcome -> resultOf(outcome, LeaseStatus.class))
+        .thenApply(status -> withKeys ? status : withoutKeys(status));
+  }
+
+  /** During a rolling upgrade, a leader of 0.8.0 can only respond with the keys. */
+  private CompletableFuture<Outcome> timeToLiveAt(
+      MemberId leader, LeaseId id, boolean withKeys, Duration timeout) {
+    var call = withKeys ? PeerCall.TIME_TO_LIVE : PeerCall.TIME_TO_LIVE_WITHOUT_KEYS;
+    return requests
+        .context()
+        .calls()
+        .call(leader, call, id, timeout)
+        .exceptionallyCompose(failure ->
+            !withKeys && RpcCodec.Response.Failed.isUnreadable(Futures.cause(failure))
+                ? timeToLiveAt(leader, id, true, timeout)
+                : CompletableFuture.failedFuture(failure));
+  }
+
+  private static LeaseStatus withoutKeys(LeaseStatus status) {
+    return new LeaseStatus(
+        status.header(), status.id(), status.granted(), status.remaining(), List.of());
   }
 
   /** Renews a lease; fails with {@link NotLeaderSignal} unless this member is the leader. */
@@ -98,13 +123,13 @@ public final class LeaseLeader implements LeaseAuthority {
   /**
    * Reads a lease's status; fails with {@link NotLeaderSignal} unless this member is the leader.
    */
-  public CompletableFuture<Outcome> timeToLiveHere(LeaseId id, Duration timeout) {
+  public CompletableFuture<Outcome> timeToLiveHere(LeaseId id, boolean withKeys, Duration timeout) {
     LeaderTracker.View before = leadership.view();
     return before.isLeading()
         ? barrier
             .await(timeout)
             .thenComposeAsync(
-                ready -> ifLeading(before, () -> lessor.timeToLive(id, timeout)), reader)
+                ready -> ifLeading(before, () -> lessor.timeToLive(id, withKeys, timeout)), reader)
         : CompletableFuture.failedFuture(new NotLeaderSignal());
   }
 

@@ -79,7 +79,8 @@ class LeaderLeaseTest {
           }
 
           @Override
-          public CompletableFuture<LeaseStatus> timeToLive(LeaseId id, Duration timeout) {
+          public CompletableFuture<LeaseStatus> timeToLive(
+              LeaseId id, boolean withKeys, Duration timeout) {
             throw new AssertionError(id);
           }
         };

@@ -2,11 +2,13 @@ package io.replistore.raft.internal.data.leader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.replistore.api.Bytes;
 import io.replistore.api.Header;
 import io.replistore.api.Revision;
 import io.replistore.api.Term;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.LeaseNotFoundException;
+import io.replistore.api.error.UnavailableException;
 import io.replistore.api.lease.Lease;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.api.lease.LeaseStatus;
@@ -19,6 +21,8 @@ import io.replistore.raft.internal.common.context.LeaderTracker;
 import io.replistore.raft.internal.common.context.MemberClock;
 import io.replistore.raft.internal.common.context.Members;
 import io.replistore.raft.internal.common.leaderlease.LeaderLease;
+import io.replistore.raft.internal.common.wire.PeerCall;
+import io.replistore.raft.internal.common.wire.RpcCodec;
 import io.replistore.raft.internal.data.read.RaftReadBarrier;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -160,12 +164,32 @@ class LeaseLeaderTest {
   @Test
   void timeToLive_quorumHasResponded_readsTheLeaseOnAnotherThread() {
     leadership.lead(1);
-    CompletableFuture<LeaseStatus> status = leases.timeToLive(LEASE.id(), TIMEOUT);
+    CompletableFuture<LeaseStatus> status = leases.timeToLive(LEASE.id(), true, TIMEOUT);
 
     port.rounds.get(0).onRead(true);
     assertThat(status).isNotDone();
 
     reading.forEach(Runnable::run);
+    assertThat(status).isCompletedWithValue(STATUS);
+  }
+
+  @Test
+  void timeToLiveWithoutKeys_leaderCannotReadTheCall_asksWithKeysAndDropsThem() {
+    leadership.follow(MemberId.of("b"), 1);
+    CompletableFuture<LeaseStatus> status = leases.timeToLive(LEASE.id(), false, TIMEOUT);
+    assertThat(context.calls.last().kind()).isEqualTo(PeerCall.TIME_TO_LIVE_WITHOUT_KEYS);
+
+    var unreadable = new UnavailableException("the leader could not read the request");
+    byte[] received = RpcCodec.encode(new RpcCodec.Response.Failed(unreadable));
+    context.calls.last().response().complete(RpcCodec.decodeResponse(received));
+    assertThat(context.calls.last().kind()).isEqualTo(PeerCall.TIME_TO_LIVE);
+    List<Bytes> keys = List.of(Bytes.utf8("k"));
+    context
+        .calls
+        .last()
+        .done(
+            new Outcome.Done(new LeaseStatus(LEASE.header(), LEASE.id(), TIMEOUT, TIMEOUT, keys)));
+
     assertThat(status).isCompletedWithValue(STATUS);
   }
 
@@ -185,7 +209,8 @@ class LeaseLeaderTest {
     }
 
     @Override
-    public CompletableFuture<LeaseStatus> timeToLive(LeaseId id, Duration timeout) {
+    public CompletableFuture<LeaseStatus> timeToLive(
+        LeaseId id, boolean withKeys, Duration timeout) {
       return CompletableFuture.completedFuture(STATUS);
     }
   }
