@@ -136,7 +136,7 @@ class RangeCountsTest {
     }
     long before = counter.steps();
 
-    RangePage page = page(KeyRange.all(), DOWN.atRevision(Revision.of(101)));
+    RangePage page = page(KeyRange.all(), DOWN.limit(3).atRevision(Revision.of(101)));
 
     assertThat(page.keyValues()).map(KeyValue::version).containsExactly(100L, 100L, 100L);
     assertThat(counter.steps() - before).isLessThan(30);

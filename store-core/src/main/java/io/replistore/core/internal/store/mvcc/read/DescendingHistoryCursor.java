@@ -32,8 +32,15 @@ final class DescendingHistoryCursor implements EntryCursor {
 
   private @Nullable Version current;
 
+  /** Zero after a key with many versions, because its neighbors tend to be alike. */
+  private int stepsMax = STEPS_MAX;
+
   @SuppressWarnings("ArrayRecordComponent")
-  private record Version(byte[] key, byte[] value) {}
+  private record Version(byte[] key, byte[] value) {
+    IndexEntry entry() {
+      return HistoryCodec.decode(value, HistoryCodec.mod(key));
+    }
+  }
 
   DescendingHistoryCursor(StorageSnapshot snapshot, KeyRange range, long revision) {
     this.snapshot = snapshot;
@@ -67,8 +74,10 @@ final class DescendingHistoryCursor implements EntryCursor {
   private @Nullable Version passVersions(byte[] oldest) {
     Version found = null;
     for (int steps = 0; ahead != null && HistoryCodec.isSameKey(ahead, oldest); steps++) {
-      if (steps == STEPS_MAX) {
-        return jump(HistoryCodec.decodeKey(oldest));
+      if (steps == stepsMax) {
+        found = jump(HistoryCodec.decodeKey(oldest));
+        stepsMax = found != null && found.entry().version() > STEPS_MAX ? 0 : STEPS_MAX;
+        break;
       }
       if (HistoryCodec.mod(ahead) <= revision) {
         found = new Version(ahead, down.value());
@@ -105,7 +114,7 @@ final class DescendingHistoryCursor implements EntryCursor {
 
   @Override
   public IndexEntry entry() {
-    return HistoryCodec.decode(current().value(), HistoryCodec.mod(current().key()));
+    return current().entry();
   }
 
   private Version current() {

@@ -57,11 +57,12 @@ public final class RangeReader {
       return readSingle(reader, range.start(), at, options, meter);
     }
     if (options.projection() == Projection.COUNT_ONLY) {
-      try (Scan scan = new Scan(reader, range, at, Direction.ASCENDING)) {
-        return new RangePage(List.of(), false, reader.count(range, at, scan));
-      }
+      return new RangePage(List.of(), false, count(reader, range, at));
     }
-    if (options.sort().target() != Sort.Target.KEY) {
+    // The history is slower to read backwards, which only pays if the read can stop early.
+    boolean isPastAndReversed = at != reader.revision() && options.sort().descending();
+    if (options.sort().target() != Sort.Target.KEY
+        || (isPastAndReversed && options.limit() == RangeOptions.UNLIMITED)) {
       return readSorted(reader, range, at, options, meter);
     }
     try (Scan scan = new Scan(reader, range, at, Direction.of(options.sort()))) {
@@ -70,7 +71,8 @@ public final class RangeReader {
         return first;
       }
       scan.passed = first.count();
-      return new RangePage(first.keyValues(), true, reader.count(range, at, scan));
+      long count = isPastAndReversed ? count(reader, range, at) : reader.count(range, at, scan);
+      return new RangePage(first.keyValues(), true, count);
     }
   }
 
@@ -194,6 +196,12 @@ public final class RangeReader {
       KeyReader reader, Bytes key, IndexEntry entry, Projection projection) {
     Bytes value = projection == Projection.FULL ? reader.value(key, entry) : Bytes.empty();
     return entry.toKeyValue(key, value);
+  }
+
+  private static long count(KeyReader reader, KeyRange range, long at) {
+    try (Scan scan = new Scan(reader, range, at, Direction.ASCENDING)) {
+      return reader.count(range, at, scan);
+    }
   }
 
   /** Opens its cursor on demand, because a cached count needs none. */

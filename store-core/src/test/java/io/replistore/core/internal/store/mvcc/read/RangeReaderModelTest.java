@@ -132,7 +132,10 @@ class RangeReaderModelTest {
     Sort.Target target =
         random.nextBoolean() ? Sort.Target.KEY : Sort.Target.values()[random.nextInt(5)];
     Sort sort = new Sort(target, random.nextBoolean());
-    int limit = 1 + random.nextInt(random.nextBoolean() ? 3 : KEYS);
+    long limit =
+        random.nextInt(8) == 0
+            ? RangeOptions.UNLIMITED
+            : 1 + random.nextInt(random.nextBoolean() ? 3 : KEYS);
     Revision minMod = Revision.of(random.nextBoolean() ? 1 : readable(reader));
     boolean keysOnly = random.nextInt(4) == 0;
     RangeOptions full =
