@@ -26,13 +26,16 @@ import java.util.stream.Collectors;
  * targets=}, a comma-separated subset of the table's targets. With a table's name as its prefix, as
  * in {@code READS.turns=3}, an option applies to that table only.
  *
- * <p>{@code FIRST_MINUTE} and the scenarios share their JVMs if they follow each other. Their
- * options have the table's name as a prefix: {@code systems=}, a list of {@link Deployment.Kind}s,
- * for all tables if it has no prefix; {@code rows=}, such as {@code GET:1,PUT:3x21}; {@code
- * load=100000} (16000 if cold), the milliseconds of load that warm up each system, earlier tables
- * included; then {@code settle=1} and {@code turns=9}, both in turns, with {@code time=1000} for
- * each run; {@code AGED_DEPLOYMENT.keys=100000}, for each prefix; {@code FIRST_MINUTE.time=60000}
- * and {@code FIRST_MINUTE.restarts=0}. etcd cannot be aged.
+ * <p>The scenarios share their JVMs if they follow each other. Their options have the table's name
+ * as a prefix: {@code systems=}, a list of {@link Deployment.Kind}s, for all tables if it has no
+ * prefix; {@code rows=}, such as {@code GET:1,PUT:3x21}; {@code load=100000} (16000 if cold), the
+ * milliseconds of load that warm up each system, earlier tables included; then {@code settle=1} and
+ * {@code turns=9}, both in turns, with {@code time=1000} for each run; {@code
+ * AGED_DEPLOYMENT.keys=100000}, for each prefix. etcd cannot be aged.
+ *
+ * <p>{@code FIRST_MINUTE} takes {@code systems=} in the same way, where {@code CACHED} is
+ * Replistore with an AOT cache. It measures each of {@code FIRST_MINUTE.starts=3} new clusters for
+ * {@code FIRST_MINUTE.time=60000}, and again after a restart.
  *
  * <p>{@code LOW_RATE} and {@code ROLLING_RESTART} take {@code systems=} in the same way, except
  * {@code CLIENT}, and with their prefix {@code turns=9}. Their ratios compare the first system with
@@ -42,9 +45,9 @@ import java.util.stream.Collectors;
  *
  * <p>The other tables also take only options with their prefix: {@code TTL_KEYS.keys=3000000},
  * {@code TTL_KEYS.rounds=5}, {@code TTL_EXPIRY.keys=3000000} and {@code TTL_EXPIRY.after=400000};
- * {@code FOOTPRINT.settle=35000} and {@code FOOTPRINT.time=15000}; {@code OPEN_LOOP.settle=6000}
- * and {@code OPEN_LOOP.time=15000}; {@code REMOTE_STORE.settle=3000}, {@code
- * REMOTE_STORE.time=1000}, {@code REMOTE_STORE.rounds=5} and {@code REMOTE_STORE.members=1}.
+ * {@code FOOTPRINT.starts=5}, {@code FOOTPRINT.settle=35000} and {@code FOOTPRINT.time=15000};
+ * {@code OPEN_LOOP.settle=6000} and {@code OPEN_LOOP.time=15000}; {@code REMOTE_STORE.settle=3000},
+ * {@code REMOTE_STORE.time=1000}, {@code REMOTE_STORE.rounds=5} and {@code REMOTE_STORE.members=1}.
  *
  * <p>{@code -Dbench.baseline=} names a directory with the jars of an earlier release, which {@code
  * targets=} and {@code systems=} call {@code BASELINE}.
@@ -87,12 +90,7 @@ public final class Compare {
   }
 
   private void run(String word) throws Exception {
-    if (word.equals(FirstMinuteTable.NAME)) {
-      comparison.select(List.of());
-      long millis = own(word, "time", 60_000);
-      long restarts = own(word, "restarts", 0);
-      save(word, FirstMinuteTable.measure(deployments, systems(word), millis, restarts));
-    } else if (Arrays.stream(Scenario.values()).map(Scenario::name).anyMatch(word::equals)) {
+    if (Arrays.stream(Scenario.values()).map(Scenario::name).anyMatch(word::equals)) {
       deploy(Scenario.valueOf(word));
     } else {
       deployments.stopAll();
@@ -121,6 +119,13 @@ public final class Compare {
           run(RemoteStoreTable.NAME);
         }
       }
+      case FirstMinuteTable.NAME -> {
+        comparison.select(List.of());
+        List<Deployment.Kind> kinds = systems(word, "EMBEDDED,CACHED,BASELINE,ZOOKEEPER,ETCD");
+        long millis = own(word, "time", 60_000);
+        long starts = own(word, "starts", 3);
+        save(word, FirstMinuteTable.measure(kinds, deployments.link(), millis, starts));
+      }
       case LowRateTable.NAME -> {
         comparison.select(List.of());
         List<Boolean> tls =
@@ -143,7 +148,10 @@ public final class Compare {
       }
       case FootprintTable.NAME -> {
         comparison.select(List.of());
-        save(word, FootprintTable.measure(own(word, "settle", 35_000), own(word, "time", 15_000)));
+        long settle = own(word, "settle", 35_000);
+        save(
+            word,
+            FootprintTable.measure(own(word, "starts", 5), settle, own(word, "time", 15_000)));
       }
       case OpenLoopTable.NAME -> {
         comparison.select(List.of());
@@ -189,7 +197,11 @@ public final class Compare {
   }
 
   private List<Deployment.Kind> systems(String table) {
-    String all = options.getOrDefault("systems", "EMBEDDED,BASELINE,ZOOKEEPER,ETCD,CLIENT");
+    return systems(table, "EMBEDDED,BASELINE,ZOOKEEPER,ETCD,CLIENT");
+  }
+
+  private List<Deployment.Kind> systems(String table, String otherwise) {
+    String all = options.getOrDefault("systems", otherwise);
     return Arrays.stream(options.getOrDefault(table + ".systems", all).split(",", -1))
         .map(Deployment.Kind::valueOf)
         .filter(Deployment.Kind::isAvailable)

@@ -1,6 +1,7 @@
 package io.replistore.bench.compare;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.replistore.bench.compare.ChildProcess.Image;
 import io.replistore.bench.compare.Instance.Command;
 import io.replistore.bench.engine.ScratchDirectory;
 import java.io.File;
@@ -29,6 +30,7 @@ final class Deployment implements AutoCloseable {
   /** What the application uses. */
   enum Kind {
     EMBEDDED("Replistore"),
+    CACHED("Replistore, AOT cache"),
     BASELINE("baseline"),
     CLIENT("RemoteStore"),
     ZOOKEEPER("ZooKeeper"),
@@ -40,16 +42,16 @@ final class Deployment implements AutoCloseable {
       this.title = title;
     }
 
-    /** Changes a Java command so that it runs this release. */
+    /** Changes a Java command so that it runs this release, with its AOT cache if it has one. */
     List<String> withClassPath(List<String> command) {
       if (this == BASELINE) {
         command.set(command.indexOf("-cp") + 1, baselineClassPath());
       }
-      return command;
+      return this == CACHED ? Image.withAotCache(command, Replistore.Training.class) : command;
     }
 
     boolean isEmbedded() {
-      return this == EMBEDDED || this == BASELINE;
+      return this == EMBEDDED || this == CACHED || this == BASELINE;
     }
 
     boolean isAvailable() {
@@ -136,7 +138,7 @@ final class Deployment implements AutoCloseable {
     }
     stopServers();
     return switch (kind) {
-      case EMBEDDED, BASELINE -> servers;
+      case EMBEDDED, CACHED, BASELINE -> servers;
       case CLIENT -> of(EtcdServers.replistore(place, SIZE));
       case ETCD -> of(EtcdServers.etcd(place, SIZE));
       case ZOOKEEPER -> of(new ZooKeeperServers(place));
@@ -166,7 +168,7 @@ final class Deployment implements AutoCloseable {
         + File.separator
         + "*"
         + File.pathSeparator
-        + System.getProperty("java.class.path");
+        + Image.CLASS_PATH;
   }
 
   /** The instance that embeds a follower or is connected to one. */

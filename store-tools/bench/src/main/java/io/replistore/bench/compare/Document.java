@@ -60,6 +60,7 @@ final class Document {
     }
     for (String table :
         List.of(
+            FirstMinuteTable.NAME,
             FootprintTable.NAME,
             OpenLoopTable.NAME,
             RemoteStoreTable.NAME,

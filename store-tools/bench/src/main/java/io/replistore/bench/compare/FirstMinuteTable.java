@@ -4,8 +4,10 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.replistore.bench.compare.Deployment.Kind;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import org.HdrHistogram.Histogram;
 
@@ -22,38 +24,53 @@ final class FirstMinuteTable {
 
   private FirstMinuteTable() {}
 
+  /** The latencies of one workload in one start, in milliseconds. */
+  record Latency(double p50, double p99) {}
+
   /**
-   * Starts and measures one system after the other, and returns the table in Markdown.
+   * Returns the table in Markdown. The systems take turns, so that a busy period affects all.
    *
-   * @param restarts how often the application restarts between loading the data and the measurement
+   * @param starts how often each system starts empty, and then restarts with its data
    */
-  static String measure(Deployments deployments, List<Kind> kinds, long millis, long restarts)
+  static String measure(List<Kind> kinds, DelayedLink link, long millis, long starts)
       throws Exception {
-    deployments.stopAll();
-    StringBuilder text = new StringBuilder("| latency, p50 / p99, ms");
-    List<String[]> columns = new ArrayList<>();
-    for (Kind kind : kinds) {
-      text.append(" | ").append(kind.title);
-      Deployment deployment = deployments.prepare(kind, Scenario.COLD_DEPLOYMENT);
-      for (int i = 0; i < restarts; i++) {
-        deployment.restart();
+    Map<String, Map<Kind, List<Latency>>> rows = new LinkedHashMap<>();
+    for (int start = 0; start < starts; start++) {
+      for (Kind kind : kinds) {
+        try (Deployment deployment = new Deployment(kind, Scenario.COLD_DEPLOYMENT, link, false)) {
+          add(rows, "new cluster", kind, latencies(deployment, millis));
+          deployment.restart();
+          add(rows, "after a restart", kind, latencies(deployment, millis));
+        }
       }
-      ChildProcess follower = deployment.follower();
-      columns.add(Instance.Command.FIRST_MINUTE.query(follower, millis).split(",", -1));
     }
+    StringBuilder text = new StringBuilder("| p50 / p99 (range of p99), ms, median of ");
+    text.append(starts).append(" starts");
+    kinds.forEach(kind -> text.append(" | ").append(kind.title));
     text.append(" |\n|---|").append("--:|".repeat(kinds.size())).append('\n');
-    for (int row = 0; row < ROWS.size(); row++) {
-      text.append("| ").append(ROWS.get(row).title());
-      for (String[] column : columns) {
-        text.append(" | ").append(column[row]);
-      }
+    rows.forEach((title, cells) -> {
+      text.append("| ").append(title);
+      cells.values().forEach(cell -> text.append(" | ").append(cell(cell)));
       text.append(" |\n");
-    }
+    });
     return text.toString();
   }
 
-  /** Runs in the {@link Instance}, and returns its cells, separated by commas. */
-  static String column(Stage stage, long millis) throws Exception {
+  private static Latency[] latencies(Deployment deployment, long millis) throws Exception {
+    return Instance.Command.FIRST_MINUTE.query(deployment.follower(), millis, Latency[].class);
+  }
+
+  private static void add(
+      Map<String, Map<Kind, List<Latency>>> rows, String phase, Kind kind, Latency[] latencies) {
+    for (int i = 0; i < ROWS.size(); i++) {
+      rows.computeIfAbsent(ROWS.get(i).title() + ", " + phase, _ -> new LinkedHashMap<>())
+          .computeIfAbsent(kind, _ -> new ArrayList<>())
+          .add(latencies[i]);
+    }
+  }
+
+  /** Runs in the {@link Instance}, and returns the latency of each workload. */
+  static List<Latency> run(Stage stage, long millis) throws Exception {
     List<Histogram> nanos = ROWS.stream().map(row -> new Histogram(ClosedLoop.DIGITS)).toList();
     long start = System.nanoTime();
     for (int i = 0; i < millis / INTERVAL_MILLIS; i++) {
@@ -63,7 +80,9 @@ final class FirstMinuteTable {
       operation.run();
       nanos.get(row).recordValue(System.nanoTime() - begin);
     }
-    return String.join(",", nanos.stream().map(FirstMinuteTable::cell).toList());
+    return nanos.stream()
+        .map(h -> new Latency(h.getValueAtPercentile(50) / 1e6, h.getValueAtPercentile(99) / 1e6))
+        .toList();
   }
 
   /** Returns when latency begins: waiting for a slow request counts, but oversleeping does not. */
@@ -76,11 +95,11 @@ final class FirstMinuteTable {
     return begin;
   }
 
-  private static String cell(Histogram nanos) {
+  private static String cell(List<Latency> starts) {
     return String.format(
         Locale.ROOT,
-        "%.2f / %.1f",
-        nanos.getValueAtPercentile(50) / 1e6,
-        nanos.getValueAtPercentile(99) / 1e6);
+        "%.2f / %s",
+        Medians.median(starts.stream().mapToDouble(Latency::p50)),
+        Medians.spread("%.1f", starts.stream().mapToDouble(Latency::p99).toArray()));
   }
 }

@@ -2,8 +2,11 @@ package io.replistore.bench.compare;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.replistore.bench.compare.ChildProcess.Image;
+import io.replistore.bench.compare.Deployment.Kind;
 import io.replistore.bench.engine.ScratchDirectory;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -16,7 +19,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What the leader of three members costs until its first put and while idle. Needs Linux. */
@@ -41,7 +46,7 @@ final class FootprintTable implements AutoCloseable {
   private record Cluster(String title, List<Member> members, Callable<Integer> leader) {}
 
   private record Footprint(
-      Member member, int threads, double wakeUps, double cpuPercent, double rssMiB, String disk) {}
+      String title, int threads, double wakeUps, double cpuPercent, double rssMiB, String disk) {}
 
   private final ScratchDirectory scratch = new ScratchDirectory();
   private final Deque<AutoCloseable> started = new ArrayDeque<>();
@@ -59,29 +64,59 @@ final class FootprintTable implements AutoCloseable {
   }
 
   /**
-   * Returns the table in Markdown. The clusters start one after another, and then idle together.
+   * Returns the table in Markdown. The clusters start one after another, and those of the last
+   * round then idle together.
    *
+   * @param starts the number of rounds
    * @param settleMillis the wait before the measurement, in which unused threads exit
    * @param millis the length of the measurement
    */
-  static String measure(long settleMillis, long millis) throws Exception {
-    try (FootprintTable table = new FootprintTable()) {
-      List<Cluster> clusters = new ArrayList<>(List.of(table.replistore()));
-      if (Target.ETCD.available()) {
-        clusters.add(table.etcd());
+  static String measure(long starts, long settleMillis, long millis) throws Exception {
+    Map<String, List<Long>> startCpu = new HashMap<>();
+    for (int round = 1; ; round++) {
+      try (FootprintTable table = new FootprintTable()) {
+        List<Cluster> clusters = new ArrayList<>();
+        for (Callable<Cluster> system : table.systems()) {
+          Cluster cluster = system.call();
+          Member leader = cluster.members().get(cluster.leader().call());
+          startCpu
+              .computeIfAbsent(cluster.title(), _ -> new ArrayList<>())
+              .add(leader.startCpuMillis());
+          clusters.add(cluster);
+        }
+        if (round >= starts) {
+          Thread.sleep(settleMillis);
+          return markdown(idle(clusters, millis), startCpu);
+        }
       }
-      clusters.add(table.zooKeeper());
-      clusters.add(table.emptyJvm());
-      Thread.sleep(settleMillis);
-      return markdown(idle(clusters, millis));
     }
   }
 
-  private Cluster replistore() throws IOException {
-    Place place = place("replistore");
+  private List<Callable<Cluster>> systems() {
+    List<Callable<Cluster>> systems = new ArrayList<>();
+    Stream.of(Kind.EMBEDDED, Kind.CACHED, Kind.BASELINE)
+        .filter(Kind::isAvailable)
+        .forEach(kind -> systems.add(() -> replistore(kind)));
+    if (Target.ETCD.available()) {
+      systems.add(this::etcd);
+    }
+    systems.add(() -> zooKeeper("ZooKeeper", UnaryOperator.identity()));
+    systems.add(() ->
+        zooKeeper(
+            "ZooKeeper, AOT cache",
+            command -> Image.withAotCache(command, ZooKeeperServers.Training.class)));
+    systems.add(this::emptyJvm);
+    return systems;
+  }
+
+  private Cluster replistore(Kind kind) throws IOException {
+    Place place = place();
     List<ChildProcess> children = new ArrayList<>();
     for (int i = 0; i < 3; i++) {
-      children.add(java(Replistore.class, Replistore.arguments(place, i, false)));
+      children.add(
+          start(
+              kind.withClassPath(
+                  command(Replistore.class, Replistore.arguments(place, i, false)))));
     }
     for (ChildProcess child : children) {
       child.send(Replistore.PUT);
@@ -90,13 +125,13 @@ final class FootprintTable implements AutoCloseable {
       child.receive();
     }
     return new Cluster(
-        "Replistore",
+        kind.title,
         members(children.stream().map(ChildProcess::handle).toList(), place),
         () -> Integer.parseInt(children.getFirst().query(Replistore.LEADER)));
   }
 
   private Cluster etcd() throws Exception {
-    Place place = place("etcd");
+    Place place = place();
     EtcdServers servers = EtcdServers.etcd(place, 3);
     started.push(servers);
     EtcdClient.putOnce(servers.endpoints());
@@ -106,28 +141,28 @@ final class FootprintTable implements AutoCloseable {
         () -> servers.endpoints().indexOf(EtcdClient.leader(servers)));
   }
 
-  private Cluster zooKeeper() throws Exception {
-    Place place = place("zookeeper");
+  private Cluster zooKeeper(String title, UnaryOperator<List<String>> change) throws Exception {
+    Place place = place();
     ZooKeeperServers servers =
-        new ZooKeeperServers(place, args -> command(ZooKeeperServers.class, args));
+        new ZooKeeperServers(place, args -> change.apply(command(ZooKeeperServers.class, args)));
     started.push(servers);
     ZooKeeperClient.putOnce(servers);
-    return new Cluster("ZooKeeper", members(servers.processes(), place), servers::leader);
+    return new Cluster(title, members(servers.processes(), place), servers::leader);
   }
 
   private Cluster emptyJvm() throws IOException {
-    ChildProcess child = java(Empty.class, List.of());
+    ChildProcess child = start(command(Empty.class, List.of()));
     child.receive();
     Member member = new Member(child.handle(), cpuMillis(child.handle()), null);
     return new Cluster("empty JVM", List.of(member), () -> 0);
   }
 
-  private Place place(String name) {
-    return Place.in(scratch.path().resolve(name));
+  private Place place() throws IOException {
+    return Place.in(Files.createTempDirectory(scratch.path(), "cluster"));
   }
 
-  private ChildProcess java(Class<?> main, List<String> args) throws IOException {
-    ChildProcess child = ChildProcess.interactive(command(main, args));
+  private ChildProcess start(List<String> command) throws IOException {
+    ChildProcess child = ChildProcess.interactive(command);
     started.push(child);
     return child;
   }
@@ -158,8 +193,11 @@ final class FootprintTable implements AutoCloseable {
     }
     Thread.sleep(millis);
     Map<Member, Footprint> footprints = new HashMap<>();
-    for (Member member : all) {
-      footprints.put(member, footprint(member, Objects.requireNonNull(before.get(member))));
+    for (Cluster cluster : clusters) {
+      for (Member member : cluster.members()) {
+        Activity earlier = Objects.requireNonNull(before.get(member));
+        footprints.put(member, footprint(cluster.title(), member, earlier));
+      }
     }
     Map<String, Footprint> leaders = new LinkedHashMap<>();
     for (Cluster cluster : clusters) {
@@ -169,10 +207,11 @@ final class FootprintTable implements AutoCloseable {
     return leaders;
   }
 
-  private static Footprint footprint(Member member, Activity before) throws IOException {
+  private static Footprint footprint(String title, Member member, Activity before)
+      throws IOException {
     Activity now = Activity.of(member.process());
     return new Footprint(
-        member,
+        title,
         now.threads().size(),
         now.perSecondSince(before, Activity.Counters::sleeps),
         now.perSecondSince(before, Activity.Counters::cpuNanos) / 1e7,
@@ -187,13 +226,15 @@ final class FootprintTable implements AutoCloseable {
     return Long.parseLong(output.split("\\s", 2)[0]) / 1024.0;
   }
 
-  private static String markdown(Map<String, Footprint> columns) {
+  private static String markdown(Map<String, Footprint> columns, Map<String, List<Long>> startCpu) {
     Map<String, Function<Footprint, String>> rows = new LinkedHashMap<>();
     rows.put("threads", f -> number("%,.0f", f.threads()));
     rows.put("idle wake-ups per second", f -> number("%,.0f", f.wakeUps()));
     rows.put("idle CPU, % of a core", f -> number("%.2f", f.cpuPercent()));
     rows.put("resident memory, MiB", f -> number("%,.0f", f.rssMiB()));
-    rows.put("CPU time to the first put, ms", f -> Long.toString(f.member().startCpuMillis()));
+    rows.put(
+        "CPU time to the first put, ms: median (range)",
+        f -> spread(Objects.requireNonNull(startCpu.get(f.title()))));
     rows.put("disk of an empty member, MiB", Footprint::disk);
     StringBuilder table =
         new StringBuilder("| the leader of three | " + String.join(" | ", columns.keySet()))
@@ -206,6 +247,10 @@ final class FootprintTable implements AutoCloseable {
                 .map(cell)
                 .collect(Collectors.joining(" | ", "| " + title + " | ", " |\n"))));
     return table.toString();
+  }
+
+  private static String spread(List<Long> values) {
+    return Medians.spread("%,.0f", values.stream().mapToDouble(Long::doubleValue).toArray());
   }
 
   private static String number(String format, double value) {

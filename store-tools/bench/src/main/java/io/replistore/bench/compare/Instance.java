@@ -36,7 +36,7 @@ final class Instance {
     MEASURE,
     /** The same while one of the listed keys is overwritten at a fixed rate. */
     MEASURE_BESIDE_WRITER,
-    /** Returns a column of the {@link FirstMinuteTable}, after a number of milliseconds. */
+    /** Returns the latencies for the {@link FirstMinuteTable}, after a number of milliseconds. */
     FIRST_MINUTE,
     /** Starts {@link PacedPuts} with a number of puts per second. */
     START_PUTS,
@@ -71,7 +71,7 @@ final class Instance {
     Client open() throws Exception {
       List<String> servers = List.of(server.split(",", -1));
       return switch (kind) {
-        case EMBEDDED, BASELINE -> Replistore.member(place, index, server);
+        case EMBEDDED, CACHED, BASELINE -> Replistore.member(place, index, server);
         case CLIENT -> ReplistoreClient.remote(servers, place.tls());
         case ZOOKEEPER -> new ZooKeeperClient(new ZooKeeperServers(place, server));
         case ETCD -> new EtcdClient(new EtcdServers(place, servers));
@@ -128,7 +128,9 @@ final class Instance {
       case AGE -> client().age(stage().listedKey(), Long.parseLong(argument));
       case MEASURE -> response = measure(argument);
       case MEASURE_BESIDE_WRITER -> response = measureBesideWriter(argument);
-      case FIRST_MINUTE -> response = FirstMinuteTable.column(stage(), Long.parseLong(argument));
+      case FIRST_MINUTE ->
+          response =
+              JSON.writeValueAsString(FirstMinuteTable.run(stage(), Long.parseLong(argument)));
       case START_PUTS -> puts = new PacedPuts(stage(), Long.parseLong(argument));
       case STOP_PUTS -> Objects.requireNonNull(puts).stop();
       case CALLS -> response = JSON.writeValueAsString(Objects.requireNonNull(puts).calls());

@@ -24,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Opens Replistore clusters. As a program, runs one member and responds to the commands on stdin,
@@ -48,6 +49,26 @@ final class Replistore {
   private static final long PUT_LOG_BYTES = 350;
 
   private Replistore() {}
+
+  /** The manual's training run for an AOT cache: a cluster in one JVM that writes and restarts. */
+  static final class Training {
+    private Training() {}
+
+    public static void main(String[] args) {
+      Place place = Place.in(Path.of(args[0]));
+      String[] members = place.members(3);
+      for (int start = 0; start < 2; start++) {
+        List<ReplicatedStore> stores =
+            Stream.of(members).map(one -> open(place.directory(), false, one, members)).toList();
+        for (ReplicatedStore store : stores) {
+          store.kv().put("/key", "value");
+          store.kv().get("/key");
+          store.coordination().lock("lock").lock(Duration.ofMinutes(1)).close();
+        }
+        stores.forEach(ReplicatedStore::close);
+      }
+    }
+  }
 
   /**
    * Runs a member.

@@ -54,7 +54,7 @@ final class RollingRestart implements AutoCloseable {
     this.perSecond = perSecond;
     servers =
         switch (kind) {
-          case EMBEDDED, BASELINE -> new GatewayMembers(kind, place);
+          case EMBEDDED, CACHED, BASELINE -> new GatewayMembers(kind, place);
           case CLIENT -> EtcdServers.replistore(place, SIZE);
           case ZOOKEEPER -> new ZooKeeperServers(place);
           case ETCD -> EtcdServers.etcd(place, SIZE);

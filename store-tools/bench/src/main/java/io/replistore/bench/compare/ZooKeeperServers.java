@@ -43,6 +43,21 @@ final class ZooKeeperServers implements Restartable {
   private final List<String> addresses = new ArrayList<>();
   private Place place;
 
+  /** A training run for an AOT cache, like Replistore's: an ensemble in one JVM that writes. */
+  static final class Training {
+    private Training() {}
+
+    public static void main(String[] args) throws Exception {
+      Place place = Place.in(Path.of(args[0]));
+      for (int i = 0; i < SIZE; i++) {
+        start(configure(place, i));
+      }
+      String address = "127.0.0.1:" + place.ports().get(2 * SIZE);
+      ZooKeeperClient.putOnce(new ZooKeeperServers(place, address));
+      System.exit(0);
+    }
+  }
+
   /** Starts them with the settings that ZooKeeper's guide recommends. */
   ZooKeeperServers(Place place) throws IOException {
     this(place, args -> ChildProcess.javaCommand(List.of(), ZooKeeperServers.class, args));
