@@ -4,7 +4,7 @@
 #
 #   JAVA_HOME       the Java installation; by default, java on the PATH
 #   JAVA_OPTS       additional JVM options, split at whitespace; they override the defaults
-#   XDG_CACHE_HOME  holds the class-data archives, in replistore/; by default, ~/.cache
+#   XDG_CACHE_HOME  holds the AOT caches, in replistore/; by default, ~/.cache
 
 java=${JAVA_HOME:+$JAVA_HOME/bin/}java
 if ! command -v "$java" >/dev/null; then
@@ -17,80 +17,129 @@ self=$0
 [ -f "$self" ] || self=$(command -v -- "$self")
 case $self in /*) ;; *) self=$PWD/$self ;; esac
 
-# Prints the JVM option that uses the class-data archive or prepares one; nothing if that is not
-# possible. One run lists the classes that it loads, and the next builds the archive before it
-# starts. The JVM can do both at exit, but then delays a shutdown, and writes nothing when it is
-# killed.
-archive_option() {
-  case "${JAVA_OPTS:-} ${JDK_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-}" in
-    *-Xshare* | *Archive* | *ClassList* | *-XX:AOT*) return ;;
-  esac
-  # An archive is executable code, so it must be private. Under sudo, HOME may be another user's.
-  umask 077
-  cache=${XDG_CACHE_HOME:-${HOME:-}/.cache}
-  case $cache in *:* | [!/]*) return ;; esac
-  [ -O "$cache" ] || { [ -O "${cache%/*}" ] && mkdir "$cache"; } || return
-  cache=$cache/replistore
-  mkdir -p "$cache" && [ -O "$cache" ] && chmod 700 "$cache" && [ -w "$cache" ] || return
-
-  # An archive fits one JVM build, one jar and one object layout.
+# Prints the options that a cache must have been created with. Fails if the user manages the cache,
+# or if the JVM would reject ours, which is slower than having none.
+layout_options() {
   set -f
-  layout=
   for option in ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${JAVA_OPTS:-}; do
-    case $option in -Xmx* | -XX:MaxRAM* | -XX:[+-]Use*) layout="$layout $option" ;; esac
+    case $option in
+      -Xshare* | -XX:*Archive* | -XX:*ClassList* | -XX:*AOT*) return 1 ;;
+      --* | @* | -agent* | -javaagent* | -Xrun* | -Xbootclasspath* | -Dcom.sun.management*) return 1 ;;
+      -Xmx* | -XX:MaxRAM* | -XX:[+-]Use* | -XX:ObjectAlignment*) printf ' %s' "$option" ;;
+    esac
   done
-  unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS
-  set +f
-  key=$({ "$java" -Xinternalversion; LC_ALL=C TZ=UTC ls -Lin "$self"; echo "$layout"; } | cksum) ||
-    return
-  stem=$cache/@name@-${key%% *}
-  find_archive
-
-  for list in "$cache"/@name@-*.classes; do
-    pid=${list%.classes}
-    pid=${pid##*.}
-    # In a container, each start has the same process ID.
-    [ "$pid" != $$ ] && kill -0 "$pid" && continue
-    # A run that only printed its help, or failed early, lacks the marker class.
-    [ "$list" = "$stem.$pid.classes" ] && [ -z "$jsa" ] && grep -q '^@marker@' "$list" &&
-      build_archive >/dev/null && find_archive
-    rm -f "$list"
-  done
-
-  if [ -s "$jsa" ]; then
-    echo "-XX:SharedArchiveFile=$jsa"
-  elif [ -z "$jsa" ]; then
-    echo "-XX:DumpLoadedClassList=$stem.$$.classes"
-  fi
 }
 
-# Sets jsa to the usable archive, if any, and deletes the others. The name contains the size,
-# because a power loss can truncate an archive, and the JVM would then print errors at each start.
-find_archive() {
-  jsa=
-  for file in "$stem".*.jsa; do
-    if [ "$file" = "$(archive_name "$file")" ] && [ ! "$self" -nt "$file" ]; then
-      jsa=$file
+# Runs Java without the user's other options, which may name ports and files.
+plain_java() {
+  unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
+  set -f
+  exec "$java" $layout "$@"
+}
+
+# Prints the common start of the file names for this JVM build, this jar and this layout.
+cache_stem() {
+  # A cache is executable code, so it must be private. Under sudo, HOME may be another user's.
+  umask 077
+  home=${XDG_CACHE_HOME:-${HOME:-}/.cache}
+  case $home in *[:%]* | [!/]*) return 1 ;; esac
+  [ -O "$home" ] || { [ -O "${home%/*}" ] && mkdir "$home"; } || return
+  home=$home/replistore
+  mkdir -p "$home" && [ -O "$home" ] && chmod 700 "$home" && [ -w "$home" ] || return
+  key=$({ (plain_java -Xinternalversion); LC_ALL=C TZ=UTC ls -Lin "$self"; echo "$layout"; } | cksum) &&
+    echo "$home/@name@-${key%% *}"
+}
+
+# The name contains the checksum, because the JVM may crash on a damaged cache.
+cache_name() {
+  sum=$(cksum <"$1") && echo "$stem.${sum%% *}.aot"
+}
+
+# Sets cache to the usable cache, if any, and deletes the others.
+find_cache() {
+  for file in "$stem".*.aot; do
+    if [ -f "$file" ] && [ "$file" = "$(cache_name "$file")" ] && [ ! "$self" -nt "$file" ]; then
+      cache=$file
     else
       rm -f "$file"
     fi
   done
+  [ -n "$cache" ]
 }
 
-archive_name() {
-  [ -f "$1" ] && size=$(wc -c <"$1") && echo "$stem.$((size)).jsa"
+# Help is fast without a cache, and ctl may be a probe in the container of a running server.
+may_train() {
+  [ "${1:-}" != ctl ] || return
+  for word; do
+    case $word in -h | -help | --help | -V | -version | --version) return 1 ;; esac
+  done
 }
 
-build_archive() {
-  work=$(mktemp -d "$stem.XXXXXX") || return
-  # The last line of a killed process may be incomplete.
-  sed '$d' "$list" >"$work/classes" && rm -f "$list"
-  # An empty archive records a failure, so that later starts do not repeat it.
-  (cd "$work" && "$java" $layout -Xshare:dump -XX:SharedClassListFile=classes \
-    -XX:SharedArchiveFile=archive -cp "$self" </dev/null) || true >"$work/archive"
-  mv -f "$work/archive" "$(archive_name "$work/archive")"
+# Whether an earlier run has ended. Until then, the directory may not outlive this container.
+has_run_before() {
+  for file in "$stem".*.ran; do
+    pid=${file%.ran}
+    pid=${pid##*.}
+    # In a container, each start has the same process ID.
+    [ -f "$file" ] && { [ "$pid" = $$ ] || ! kill -0 "$pid"; } && return
+  done
+  true >"$stem.$$.ran"
+  return 1
+}
+
+# Trains on a temporary store before the real JVM starts, so that only one JVM needs memory at a
+# time. Recording the real run would delay its shutdown by seconds.
+create_cache() {
+  directory=${stem%/*}
+  find "$directory"/@name@-* -prune ! -name '*.aot' \( -mtime +0 -o -name '*.jsa' \) -exec rm -rf {} +
+  ls -t "$directory"/@name@-*.aot | sed 1,3d | while IFS= read -r old; do rm -f "$old"; done
+
+  # This directory is a lock. After a failure it stays, so that the next attempt waits a day.
+  work=$stem.work
+  mkdir "$work" || return
+  child=
+  trap 'abandon HUP' HUP
+  trap 'abandon INT' INT
+  trap 'abandon TERM' TERM
+  if has_memory &&
+    aot_step -XX:AOTMode=record @training@ "$work/data" &&
+    aot_step -XX:AOTMode=create -XX:AOTCache="$work/cache" &&
+    mv -f "$work/cache" "$(cache_name "$work/cache")"; then
+    rm -rf "$work" "$stem".*.ran
+  else
+    rm -rf "${work:?}"/*
+  fi
+  trap - HUP INT TERM
+}
+
+# Training needs less than 500 MiB. The JVM knows the limit of its container.
+has_memory() {
+  ! (plain_java -Xlog:gc+init -version) | grep -Eq 'Memory: [0-4]?[0-9]?[0-9]M'
+}
+
+# In the background, because the shell runs no trap while it waits for a foreground command.
+# Cached adapters are machine code, which crashes on a CPU with fewer features. With the profiles of
+# the training run, each start would compile the methods that load classes.
+aot_step() {
+  plain_java -XX:AOTConfiguration="$work/recording" -XX:SelfDestructTimer=1 \
+    -XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching -XX:-AOTRecordTraining \
+    -XX:TieredStopAtLevel=1 -Xmn16m \
+    -XX:-CreateCoredumpOnCrash -XX:ErrorFile="$work/crash" -Djava.io.tmpdir="$work" \
+    -cp "$self" "$@" </dev/null &
+  child=$!
+  wait "$child" && child=
+}
+
+# Ends as the program would on this signal.
+abandon() {
+  [ -z "$child" ] || { kill -KILL "$child" && wait "$child"; }
   rm -rf "$work"
-  ls -dt "$cache"/@name@-* | sed 1,8d | while IFS= read -r old; do rm -rf "$old"; done
+  case @name@:$1 in
+    *:HUP) exit 129 ;;
+    store-server:*) exit 0 ;;
+    *:INT) exit 130 ;;
+  esac
+  exit 143
 }
 
 # Whether systemd waits for this server's readiness, and standard input is free to carry it.
@@ -100,16 +149,19 @@ can_notify() {
     [ -c /dev/stdin ] && [ ! -t 0 ] && perl -MSocket -e 1 2>/dev/null
 }
 
-archive=$(archive_option 2>/dev/null)
+cache=
+if layout=$(layout_options) && stem=$(cache_stem); then
+  find_cache || { may_train "$@" && has_run_before && create_cache && find_cache; }
+fi >/dev/null 2>&1
 notify=
 can_notify "$@" && notify=yes
 set -- -jar "$self" "$@"
 # Options are split into words, but not expanded as globs.
 set -f
 set -- @options@ ${JAVA_OPTS:-} "$@"
-if [ -n "$archive" ]; then
-  # The JVM ignores an archive with a wrong checksum. Its warning must not mix with the output.
-  set -- "$archive" -XX:+VerifySharedSpaces -Xlog:all=off:stdout -Xlog:all=warning:stderr "$@"
+if [ -n "$cache" ]; then
+  # If the JVM rejects the cache after all, its complaint must not mix with the output.
+  set -- -XX:AOTCache="$cache" '-Xlog:aot*=off,cds*=off' "$@"
 fi
 # exec, so that the JVM receives the signals.
 if [ -n "$notify" ]; then

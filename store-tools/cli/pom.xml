@@ -170,7 +170,7 @@
                 <copy file="../launcher.sh" tofile="${program}.sh" overwrite="true">
                   <filterset>
                     <filter token="name" value="replistore" />
-                    <filter token="marker" value="io/replistore/core/internal/store/backup/format/BackupInput" />
+                    <filter token="training" value="io.replistore.cli.Training" />
                     <filter token="options" value="" />
                   </filterset>
                 </copy>

@@ -217,7 +217,7 @@
                 <copy file="../launcher.sh" tofile="${program}.sh" overwrite="true">
                   <filterset>
                     <filter token="name" value="store-server" />
-                    <filter token="marker" value="io/replistore/server/RemovalWatch" />
+                    <filter token="training" value="io.replistore.server.Training" />
                     <filter token="options" value="${server.jvm.args}" />
                   </filterset>
                 </copy>

@@ -43,7 +43,7 @@ class MigrationTest {
       ctl() { etcdctl --endpoints "$ENDPOINT" "$@"; }
       """;
 
-  /** Shared, so that the CLI builds its class-data archive only once. */
+  /** Shared, so that the CLI creates its AOT cache only once. */
   @TempDir static Path cache;
 
   @TempDir Path root;

@@ -10,7 +10,6 @@ import io.replistore.core.NeedsProcesses;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -82,31 +81,31 @@ class ProgramIT {
 
   @Test
   @NeedsProcesses
-  void start_afterAServerHasRun_usesAnArchiveAndSurvivesItsDamage() throws Exception {
+  void start_secondServer_createsACacheThatAllRunsUse() throws Exception {
     Result plain = run(program(BUILT, "--version"));
-    assertThat(run(program(BUILT, "--version"))).isEqualTo(plain);
-    assertThat(archives()).isEmpty();
-    try (ServerProcess server = ServerProcess.start(program(BUILT), directory, "http")) {
+    for (int start = 0; start < 2; start++) {
+      assertThat(caches()).isEmpty();
+      // It fails on the flag, after the launcher has done its work.
+      assertThat(run(program(BUILT, "--no-such-flag")).output()).hasLineCount(1);
+    }
+    assertThat(caches()).hasSize(1);
+
+    ProcessBuilder verbose = program(BUILT);
+    verbose.environment().put("JAVA_OPTS", "-verbose:class");
+    try (ServerProcess server = ServerProcess.start(verbose, directory, "http")) {
       assertThat(server.stop()).isZero();
+      assertThat(server.output()).contains(StoreServer.class.getName() + " source: shared objects");
     }
 
-    assertThat(run(program(BUILT, "--version"))).isEqualTo(plain);
-    ProcessBuilder verbose = program(BUILT, "--version");
-    verbose.environment().put("JAVA_OPTS", "-verbose:class");
-    assertThat(run(verbose).output()).contains(Main.class.getName() + " source: shared objects");
-
-    Path archive = archives().get(0);
-    // The JVM would print errors about the missing half.
-    byte[] truncated = Arrays.copyOf(Files.readAllBytes(archive), (int) Files.size(archive) / 2);
-    Files.delete(archive);
-    Files.write(archive, truncated);
-    assertThat(run(program(BUILT, "--version"))).isEqualTo(plain);
-    assertThat(archives()).as("discarded, so that the next run prepares a new one").isEmpty();
+    // The launcher does not know that this option makes the JVM reject the cache.
+    ProcessBuilder rejecting = program(BUILT, "--version");
+    rejecting.environment().put("JAVA_OPTS", "-XX:-CompactStrings");
+    assertThat(run(rejecting)).isEqualTo(plain);
   }
 
-  private List<Path> archives() throws IOException {
+  private List<Path> caches() throws IOException {
     try (Stream<Path> files = Files.walk(directory)) {
-      return files.filter(file -> file.toString().endsWith(".jsa")).toList();
+      return files.filter(file -> file.toString().endsWith(".aot")).toList();
     }
   }
 
