@@ -1,5 +1,6 @@
 package io.replistore.examples.kubernetes;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.Gson;
@@ -18,7 +19,8 @@ final class Image {
       Path.of("src", "test", "resources", "run-as-container.sh").toAbsolutePath();
 
   private final Path root;
-  private final List<String> lines = Files.readAllLines(Path.of("Dockerfile"));
+  private final List<String> lines =
+      Files.readString(Path.of("Dockerfile")).replace("\\\n", "").lines().toList();
 
   private Image(Path root) throws IOException {
     this.root = root;
@@ -35,6 +37,7 @@ final class Image {
     Files.createSymbolicLink(root.resolve("lib64"), Path.of("usr", "lib64"));
     image.linkJava();
     image.copyJars();
+    image.run("echo " + image.line("RUN echo "));
     return image;
   }
 
@@ -70,6 +73,25 @@ final class Image {
     }
   }
 
+  /** Runs a shell command as the build does: as root, with the image writable. */
+  private void run(String command) throws IOException, InterruptedException {
+    String script =
+        """
+        set -e
+        mount --make-rprivate /
+        mount --bind -o ro /usr "$0/usr"
+        mount --rbind /proc "$0/proc"
+        mount --rbind /dev "$0/dev"
+        exec chroot "$0" sh -c "$1"
+        """;
+    ProcessBuilder shell =
+        new ProcessBuilder("unshare", "--mount", "sh", "-c", script, root.toString(), command);
+    shell.environment().keySet().retainAll(Set.of("PATH"));
+    Process process = shell.redirectErrorStream(true).start();
+    String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+    assertThat(process.waitFor()).as(output).isZero();
+  }
+
   /** A container of this image, see {@link SmallKubernetes.Containers}. */
   ProcessBuilder container(
       Map<String, String> environment, Path volume, Path certificates, Path etc)
@@ -86,6 +108,8 @@ final class Image {
     ProcessBuilder builder = new ProcessBuilder(command);
     builder.environment().keySet().retainAll(Set.of("PATH"));
     builder.environment().putAll(environment);
+    // A pod would silently start without a cache that does not fit.
+    builder.environment().put("JAVA_TOOL_OPTIONS", "-XX:AOTMode=on");
     return builder;
   }
 }

@@ -16,7 +16,7 @@ import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.jks.JksSslStoreBundle;
 import org.springframework.boot.ssl.jks.JksSslStoreDetails;
 
-/** What all instances share: the unpacked service, its class-data archives and a certificate. */
+/** What all instances share: the unpacked service, its AOT caches and a certificate. */
 final class Image {
   static final int HEAP_MIB = 256;
   private static final String PASSWORD = "changeit";
@@ -26,7 +26,7 @@ final class Image {
   private final Path keyStore;
   private final List<String> classPath = new ArrayList<>();
 
-  /** Each has its own archive. */
+  /** Each has its own cache. */
   enum Mode {
     MEMBER,
     CLIENT
@@ -54,6 +54,9 @@ final class Image {
     classPath.add(unpacked.resolve(jar.getFileName()).toString());
     createCertificate();
     train();
+    for (Mode mode : Mode.values()) {
+      createCache(mode);
+    }
   }
 
   private void plant(PlantedBug bug) throws IOException {
@@ -72,7 +75,7 @@ final class Image {
   }
 
   /**
-   * A member and its client serve an order, and write the archives when they exit. Without the
+   * A member and its client serve an order, and record their classes when they exit. Without the
    * client, a new member would load gRPC while the first clients fail over to it.
    */
   private void train() {
@@ -99,8 +102,26 @@ final class Image {
     }
   }
 
+  /** A separate step, because it would not fit into the grace period of a trainee's shutdown. */
+  private void createCache(Mode mode) {
+    Programs.run(log, training(mode, "-XX:AOTMode=create", "-XX:AOTCache=" + cache(mode)));
+  }
+
+  private Path cache(Mode mode) {
+    return directory.resolve(mode + ".aot");
+  }
+
+  private List<String> training(Mode mode, String... step) {
+    List<String> options = new ArrayList<>(List.of(step));
+    options.add("-XX:AOTConfiguration=" + directory.resolve(mode + ".aotconfig"));
+    options.addAll(
+        List.of(
+            "-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching", "-XX:-AOTRecordTraining"));
+    return command(options);
+  }
+
   private Instance trainee(Mode mode, int gatewayPort, List<String> options) {
-    List<String> command = command("-XX:ArchiveClassesAtExit=", mode);
+    List<String> command = training(mode, "-XX:AOTMode=record");
     command.addAll(options);
     command.add("--orders.ledger=" + directory.resolve("ledger.txt"));
     return new Instance(mode.name().toLowerCase(Locale.ROOT), directory, gatewayPort, command);
@@ -108,13 +129,12 @@ final class Image {
 
   /** A mutable command line, without the options of one instance. */
   List<String> command(Mode mode) {
-    return command("-XX:SharedArchiveFile=", mode);
+    return command(List.of("-XX:AOTMode=on", "-XX:AOTCache=" + cache(mode)));
   }
 
-  private List<String> command(String archiveOption, Mode mode) {
-    List<String> command =
-        new ArrayList<>(
-            List.of(Programs.ofJdk("java"), archiveOption + directory.resolve(mode + ".jsa")));
+  private List<String> command(List<String> cacheOptions) {
+    List<String> command = new ArrayList<>(List.of(Programs.ofJdk("java")));
+    command.addAll(cacheOptions);
     // The whole heap is resident, so that the rest of the RSS is native memory.
     command.addAll(
         List.of("-Xms" + HEAP_MIB + "m", "-Xmx" + HEAP_MIB + "m", "-XX:+AlwaysPreTouch"));
