@@ -55,6 +55,9 @@ class StartupTest {
         .isNotEmpty()
         .filteredOn(line -> line.matches(".* io.replistore.(api|core)\\..*"))
         .hasSizeLessThan(50);
+    assertThat(loaded.stream().dropWhile(line -> !line.equals(READY)))
+        .as("the codecs' type switches, which take milliseconds to generate")
+        .noneMatch(line -> line.matches(".*\\.(Op|Command|Outcome)Codec\\$\\$TypeSwitch.*"));
   }
 
   /** Starts two members and makes the first requests. */

@@ -3,10 +3,19 @@ package io.replistore.raft.internal;
 import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.internal.Log;
+import io.replistore.api.kv.Compare;
+import io.replistore.api.kv.Op;
+import io.replistore.api.kv.TxnRequest;
+import io.replistore.api.kv.TxnResult;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.internal.common.log.Slf4jLog;
+import io.replistore.core.internal.common.value.Outcome;
+import io.replistore.core.internal.store.command.Command;
 import io.replistore.core.time.ManualTicker;
+import io.replistore.raft.internal.common.wire.CommandCodec;
+import io.replistore.raft.internal.common.wire.OutcomeCodec;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
@@ -49,6 +58,17 @@ final class RequestWarmUp {
         store.coordination().lock("warm-up").lock(ROUND).close();
         clock.advance(ROUND);
       }
+      runCodecs(store);
     }
+  }
+
+  /** The in-memory store encodes nothing, and a restarted member may have no log to replay. */
+  private static void runCodecs(ReplicatedStore store) {
+    Compare exists = Compare.exists(KEY);
+    Op put = Op.put(KEY, "");
+    TxnRequest txn = new TxnRequest(List.of(exists), List.of(put), List.of());
+    TxnResult result = store.txn().when(exists).then(put).commit();
+    CommandCodec.decodeEntry(CommandCodec.encode(new Command.Txn(txn, 1, 0)));
+    OutcomeCodec.decode(OutcomeCodec.encode(new Outcome.Done(result)));
   }
 }
