@@ -37,6 +37,9 @@ public final class CompareEvaluator {
       if (!cursor.isValid()) {
         return holds(reader, compare, range.start(), null);
       }
+      if (holdsForAnyKey(compare)) {
+        return true;
+      }
       for (; cursor.isValid(); cursor.next()) {
         if (!holds(reader, compare, cursor.key(), cursor.entry())) {
           return false;
@@ -55,6 +58,14 @@ public final class CompareEvaluator {
           entry != null && operator.holds(reader.value(key, entry).compareTo(operand));
       case Compare.Guard _ -> throw new IllegalStateException("the guard was not resolved");
     };
+  }
+
+  /** A test of existence: the version and the revisions of a key are positive. */
+  private static boolean holdsForAnyKey(Compare compare) {
+    return compare instanceof Compare.OfNumber(_, var target, var operator, long operand)
+        && target != Compare.Target.LEASE
+        && operand <= 0
+        && (operator == Compare.Operator.GREATER || operator == Compare.Operator.NOT_EQUAL);
   }
 
   private static long number(IndexEntry entry, Compare.Target target) {
