@@ -42,6 +42,9 @@ final class RangeCounts {
   /** A change with a value of this size takes as long to read as two keys in the index. */
   private static final int BYTES_PER_STEP = 1 << 10;
 
+  /** Passing this many keys is faster than reading changes that are no longer recent. */
+  private static final int KEYS_PER_REPLAY = 4_096;
+
   /** The scan of the range itself takes one step for this many of a derivation. */
   private static final int STEPS_PER_SCANNED_KEY = 8;
 
@@ -85,7 +88,7 @@ final class RangeCounts {
             each.revision() >= view.compactRevision()
                 && each.revision() <= newest
                 && isCutFrom(range, each.range());
-        if (isUsable && (best == null || isNarrower(each.range(), best.range()))) {
+        if (isUsable && (best == null || isCloser(view, each, best))) {
           best = each;
         }
       }
@@ -103,8 +106,13 @@ final class RangeCounts {
         : end != null && part.start().equals(whole.start()) && whole.contains(end);
   }
 
-  private static boolean isNarrower(KeyRange one, KeyRange other) {
-    return isCutFrom(one, other) && !one.equals(other);
+  /** A narrower range is closer, unless it saves few keys and has missed many changes. */
+  private static boolean isCloser(ReadView view, Counted one, Counted other) {
+    boolean isNarrower =
+        isCutFrom(one.range(), other.range()) && !one.range().equals(other.range());
+    boolean isOutdated =
+        one.revision() < other.revision() && !view.ranges().isRecent(one.revision());
+    return isNarrower && !(isOutdated && other.count() - one.count() < KEYS_PER_REPLAY);
   }
 
   /** What remains of {@code whole} without a smaller {@code part} that was cut from it. */

@@ -106,6 +106,22 @@ class RangeCountsTest {
     assertThat(counter.steps() - before).isLessThan(pages * 3L * LIMIT);
   }
 
+  @Test
+  void pages_afterTheSamePagesWereReadLongAgo_eachCostsWhatItReturns() {
+    change(IntStream.range(0, KEYS).toArray(), true);
+    RangeOptions options = RangeOptions.DEFAULT.limit(LIMIT);
+    IntStream.range(0, 10).forEach(i -> page(key(i * LIMIT), options));
+    change(IntStream.range(0, KEYS / 4).toArray(), true);
+    page(key(0), options);
+    long before = counter.steps();
+
+    for (int i = 1; i < 10; i++) {
+      assertThat(page(key(i * LIMIT), options).count()).isEqualTo(KEYS - i * LIMIT);
+    }
+
+    assertThat(counter.steps() - before).isLessThan(10 * 3L * LIMIT);
+  }
+
   /** The store has no cache of recent changes, so an old revision is read from the history. */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
