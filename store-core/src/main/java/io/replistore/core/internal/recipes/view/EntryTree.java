@@ -27,6 +27,16 @@ final class EntryTree extends AvlTree<Bytes, EntryTree> {
     return tree == null ? 0 : tree.size;
   }
 
+  /** The number of keys below {@code key}. */
+  static int rank(@Nullable EntryTree tree, Bytes key) {
+    if (tree == null) {
+      return 0;
+    }
+    return tree.compare(key) <= 0
+        ? rank(tree.left, key)
+        : size(tree.left) + 1 + rank(tree.right, key);
+  }
+
   /** The total size of all keys and values. */
   static long bytes(@Nullable EntryTree tree) {
     return tree == null ? 0 : tree.bytes;

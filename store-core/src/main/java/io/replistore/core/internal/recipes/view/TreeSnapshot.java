@@ -109,10 +109,14 @@ record TreeSnapshot(@Nullable EntryTree tree, Revision revision) implements Diff
     return Spliterators.spliterator(iterator(), size(), Entries.TRAITS);
   }
 
+  /** The stream knows its size, so that counting it, as a submap does, visits no entry. */
   @Override
   public Stream<KeyValue> stream(KeyRange range) {
+    Bytes end = range.endExclusive();
+    int untilEnd = end == null ? size() : EntryTree.rank(tree, end);
+    int count = range.isEmpty() ? 0 : untilEnd - EntryTree.rank(tree, range.start());
     Spliterator<KeyValue> entries =
-        Spliterators.spliteratorUnknownSize(new Entries(tree, range), Entries.TRAITS);
+        Spliterators.spliterator(new Entries(tree, range), count, Entries.TRAITS);
     return StreamSupport.stream(entries, false);
   }
 

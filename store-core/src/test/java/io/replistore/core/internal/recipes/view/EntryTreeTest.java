@@ -70,9 +70,11 @@ class EntryTreeTest {
     assertThat(snapshot.last()).isEqualTo(value(expected.lastEntry()));
     Bytes to = key(random.nextInt(500));
     KeyRange range = key.compareTo(to) < 0 ? KeyRange.closedOpen(key, to) : KeyRange.atLeast(key);
-    assertThat(snapshot.stream(range))
-        .containsExactlyElementsOf(
-            expected.values().stream().filter(e -> range.contains(e.key())).toList());
+    List<KeyValue> part = expected.values().stream().filter(e -> range.contains(e.key())).toList();
+    assertThat(snapshot.stream(range)).containsExactlyElementsOf(part);
+    // With a known size, counting takes no step.
+    assertThat(snapshot.stream(range).spliterator().getExactSizeIfKnown()).isEqualTo(part.size());
+    assertThat(snapshot.stream(KeyRange.none())).isEmpty();
   }
 
   private static Optional<KeyValue> value(Map.@Nullable Entry<Bytes, KeyValue> entry) {
