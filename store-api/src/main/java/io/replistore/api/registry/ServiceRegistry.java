@@ -71,7 +71,7 @@ public interface ServiceRegistry {
 
   /**
    * The services that have at least one instance now, from a linearizable read, in the order of the
-   * UTF-8 encodings of their names. This reads the keys of all instances.
+   * UTF-8 encodings of their names. This reads at most a few hundred keys of each service.
    *
    * @throws UnavailableException if there is no response in time
    */

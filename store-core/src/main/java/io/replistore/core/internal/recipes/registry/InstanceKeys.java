@@ -4,6 +4,7 @@ import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.codec.Codec;
 import io.replistore.api.error.InvalidArgumentException;
+import java.util.Objects;
 
 /**
  * The key layout of instances: {@code DIRECTORY SERVICE/ID}. Slashes and percent signs in the names
@@ -26,6 +27,15 @@ record InstanceKeys(Bytes directory) {
       throw new InvalidArgumentException("service", service, "must not be empty");
     }
     return KeyRange.prefix(of(service, ""));
+  }
+
+  /** The keys of the services that follow that of the valid {@code key}. */
+  KeyRange afterServiceOf(Bytes key) {
+    String text = text(key);
+    // The character "0" follows the slash.
+    return KeyRange.closedOpen(
+        directory.concat(Bytes.utf8(text.substring(0, text.indexOf('/')) + "0")),
+        Objects.requireNonNull(all().endExclusive()));
   }
 
   Bytes of(String service, String id) {

@@ -1,8 +1,12 @@
 package io.replistore.core.internal.recipes.registry;
 
 import io.replistore.api.Bytes;
+import io.replistore.api.KeyRange;
+import io.replistore.api.KeyValue;
 import io.replistore.api.error.InstanceExistsException;
 import io.replistore.api.error.KeyExistsException;
+import io.replistore.api.kv.RangeOptions;
+import io.replistore.api.kv.RangeResult;
 import io.replistore.api.registry.Registration;
 import io.replistore.api.registry.RegistrationOptions;
 import io.replistore.api.registry.ServiceInstance;
@@ -19,6 +23,9 @@ import java.util.function.UnaryOperator;
 
 /** A registry whose instances are ephemeral keys. */
 public final class StoreServiceRegistry implements ServiceRegistry {
+  /** Finds many small services with one request, and wastes little on a large one. */
+  private static final int KEYS_PER_READ = 256;
+
   private final RecipeStore store;
   private final EphemeralKeys ephemeral;
   private final InstanceKeys keys;
@@ -55,9 +62,22 @@ public final class StoreServiceRegistry implements ServiceRegistry {
   @Override
   public Set<String> services() {
     Set<String> services = new LinkedHashSet<>();
-    store.kv().stream(keys.all(), o -> o.keysOnly())
-        .forEach(entry -> codec.serviceOrWarn(entry.key()).ifPresent(services::add));
-    return services;
+    RangeOptions first = RangeOptions.DEFAULT.keysOnly().limit(KEYS_PER_READ);
+    RangeResult page = store.kv().range(keys.all(), _ -> first);
+    RangeOptions later = first.serializable().atRevision(page.revision());
+    while (true) {
+      Optional<String> last = Optional.empty();
+      for (KeyValue entry : page.keyValues()) {
+        last = codec.serviceOrWarn(entry.key());
+        last.ifPresent(services::add);
+      }
+      if (!page.more()) {
+        return services;
+      }
+      Bytes key = page.keyValues().getLast().key();
+      KeyRange rest = last.isPresent() ? keys.afterServiceOf(key) : keys.all().after(key);
+      page = store.kv().range(rest, _ -> later);
+    }
   }
 
   @Override

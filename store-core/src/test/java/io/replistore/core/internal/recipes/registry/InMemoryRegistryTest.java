@@ -3,6 +3,7 @@ package io.replistore.core.internal.recipes.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.cluster.TimingListener;
 import io.replistore.api.registry.Registration;
 import io.replistore.api.registry.Registration.State;
 import io.replistore.api.registry.ServiceInstance;
@@ -12,6 +13,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class InMemoryRegistryTest extends RegistryContract {
@@ -38,5 +41,36 @@ class InMemoryRegistryTest extends RegistryContract {
     }
     assertThat(states)
         .containsExactly(State.REGISTERED, State.REJOINING, State.REGISTERED, State.CLOSED);
+  }
+
+  @Test
+  void services_ofManyInstances_readsAPageOfEachAtOneRevision() {
+    try (ReplicatedStore store = open()) {
+      String directory = "/coordination/registry/r/";
+      for (int i = 0; i < 2_000; i++) {
+        store.kv().put(directory + "large/" + i, "");
+      }
+      List<String> expected = new ArrayList<>(List.of("large"));
+      for (int i = 100; i < 400; i++) {
+        store.kv().put(directory + "large" + i + "/a", "");
+        expected.add("large" + i);
+      }
+      AtomicInteger pages = new AtomicInteger();
+      store
+          .monitoring()
+          .addTimingListener(
+              new TimingListener() {
+                @Override
+                public void onRequest(
+                    Operation operation, @Nullable Throwable failure, long nanos) {
+                  if (operation == Operation.RANGE) {
+                    store.kv().put(directory + "later" + pages.incrementAndGet() + "/a", "");
+                  }
+                }
+              });
+
+      assertThat(store.coordination().registry("r").services()).containsExactlyElementsOf(expected);
+      assertThat(pages).hasValue(3);
+    }
   }
 }
