@@ -3,6 +3,7 @@ package io.replistore.core.internal.store.mvcc;
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.core.internal.common.util.RefCount;
+import io.replistore.core.internal.store.codec.HistoryCodec;
 import io.replistore.core.internal.store.codec.IndexEntry;
 import io.replistore.core.internal.store.codec.LatestCodec;
 import io.replistore.core.internal.store.codec.MembersCodec;
@@ -15,6 +16,7 @@ import io.replistore.core.internal.store.mvcc.read.EntryCursor;
 import io.replistore.core.internal.store.mvcc.read.KeyCounter;
 import io.replistore.core.internal.store.mvcc.read.KeyReader;
 import io.replistore.core.internal.store.mvcc.read.LatestCursor;
+import io.replistore.core.internal.store.storage.StorageIterator;
 import io.replistore.core.internal.store.storage.StorageSnapshot;
 import io.replistore.core.internal.store.storage.Table;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +26,12 @@ import org.jspecify.annotations.Nullable;
  * retires the view; the last reader of a retired view releases the snapshot.
  */
 public final class ReadView extends KeyReader implements AutoCloseable {
+  /** Passing the recent changes of fewer revisions is faster than a seek in the storage. */
+  private static final int REVISIONS_PER_SEEK = 1_024;
+
+  /** The same for a step in the storage. */
+  private static final int REVISIONS_PER_STEP = 128;
+
   private final StoreMeta meta;
   private final StorageSnapshot snapshot;
   private final RangeCounts counts;
@@ -124,10 +132,29 @@ public final class ReadView extends KeyReader implements AutoCloseable {
     if (range.isEmpty()) {
       return EntryCursor.NONE;
     }
+    if (hasShortHistory(range, at)) {
+      return null;
+    }
     EntryCursor cursor = ranges.walk(this, range, at, direction);
     return cursor == null && at == revision()
         ? new LatestCursor(snapshot, range, direction)
         : cursor;
+  }
+
+  /** Whether the range's history is faster to read than all recent changes after {@code at}. */
+  private boolean hasShortHistory(KeyRange range, long at) {
+    long revisions = revision() - at;
+    if (revisions < REVISIONS_PER_SEEK || !ranges.isRecent(at)) {
+      return false;
+    }
+    byte[] start = HistoryCodec.start(range.start());
+    try (StorageIterator versions =
+        snapshot.iterator(Table.INDEX, start, HistoryCodec.end(range.endExclusive()))) {
+      for (long left = revisions / REVISIONS_PER_STEP; left > 0 && versions.isValid(); left--) {
+        versions.next();
+      }
+      return !versions.isValid();
+    }
   }
 
   RangeCache ranges() {

@@ -140,7 +140,7 @@ public abstract class KeyReader {
     return recent != null ? recent : historyAt(range, at, direction);
   }
 
-  /** Like {@link #cursorAt}, but null if only the history has that revision. */
+  /** Like {@link #cursorAt}, but null if that revision is to be read from the history. */
   public abstract @Nullable EntryCursor recentCursorAt(
       KeyRange range, long at, Direction direction);
 

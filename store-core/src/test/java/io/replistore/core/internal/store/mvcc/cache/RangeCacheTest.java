@@ -150,6 +150,25 @@ class RangeCacheTest {
     assertThat(steps.scans()).isEqualTo(before);
   }
 
+  /** Undoing would pass all later changes. A range with a long history is still worth that. */
+  @ParameterizedTest
+  @ValueSource(ints = {3, 300})
+  void read_manyRevisionsAgo_usesTheHistoryOnlyIfThatIsShort(int keys) {
+    putServices(keys);
+    List<KeyValue> then = read(SERVICES);
+    read(SERVICES);
+    RangeOptions at = RangeOptions.DEFAULT.atRevision(Revision.of(store.revision()));
+    change(writer -> put(writer, "services/00001", "later"));
+    for (int i = 0; i < 1_100; i++) {
+      change(writer -> put(writer, "other", ""));
+    }
+    long scans = steps.scans();
+
+    assertThat(stepsOf(() -> assertThat(page(at).keyValues()).isEqualTo(then))).isLessThan(20);
+
+    assertThat(steps.scans() - scans).as("the probe, and the history").isEqualTo(keys == 3 ? 2 : 1);
+  }
+
   @Test
   void read_ofManyRangesInTurn_cachesThemAll() {
     Runnable round =
