@@ -27,6 +27,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -90,10 +92,12 @@ public record QueueElection(String name, SessionSource sessions, RecipeKeys keys
 
   /**
    * Reports the oldest candidate in a view. Later candidates have higher create revisions, so the
-   * leader never moves backwards. Called serially, like every view listener.
+   * leader moves backwards only after a repair. Called serially, like every view listener.
    */
-  private static final class LeaderObserver implements ViewListener {
+  static final class LeaderObserver implements ViewListener {
     private final LeaderListener listener;
+    private final SortedSet<KeyValue> candidates =
+        new TreeSet<>(Comparator.comparing(KeyValue::createRevision).thenComparing(KeyValue::key));
     private boolean hasNotified;
     private Optional<Leader> reported = Optional.empty();
 
@@ -103,35 +107,23 @@ public record QueueElection(String name, SessionSource sessions, RecipeKeys keys
 
     @Override
     public void onChanged(ViewUpdate update) {
-      // Changes that do not involve the leader concern only later candidates.
-      boolean isSame =
-          reported.isPresent()
-              && update.changes().stream()
-                  .noneMatch(change -> isAboutLeader(reported.get(), change));
-      if (!isSame) {
-        report(update.after());
+      for (ViewChange change : update.changes()) {
+        switch (change) {
+          case ViewChange.Added(var now) -> candidates.add(now);
+          case ViewChange.Removed(var before) -> candidates.remove(before);
+          case ViewChange.Changed(var before, var now) -> {
+            candidates.remove(before);
+            candidates.add(now);
+          }
+        }
       }
+      report();
     }
 
-    private static boolean isAboutLeader(Leader leader, ViewChange change) {
-      KeyValue before =
-          switch (change) {
-            case ViewChange.Added _ -> null;
-            case ViewChange.Changed changed -> changed.before();
-            case ViewChange.Removed removed -> removed.before();
-          };
-      return before != null && before.createRevision().value() == leader.token().value();
-    }
-
+    /** An election without candidates has no change to report. */
     @Override
     public void onReady(ViewSnapshot snapshot) {
-      report(snapshot);
-    }
-
-    /** After a repair, an older candidate may appear. */
-    @Override
-    public void onRelisted(ViewSnapshot snapshot) {
-      report(snapshot);
+      report();
     }
 
     @Override
@@ -139,11 +131,8 @@ public record QueueElection(String name, SessionSource sessions, RecipeKeys keys
       listener.onClosed(failure);
     }
 
-    private void report(ViewSnapshot candidates) {
-      Optional<Leader> now =
-          candidates.stream()
-              .min(Comparator.comparing(KeyValue::createRevision))
-              .map(QueueElection::leader);
+    private void report() {
+      Optional<Leader> now = candidates.stream().findFirst().map(QueueElection::leader);
       if (!hasNotified || !now.equals(reported)) {
         hasNotified = true;
         reported = now;
