@@ -55,6 +55,7 @@ final class SimulatedServers implements Transport {
   int calls;
   long term = 1;
   int statusCalls;
+  int progressRequests;
 
   /** The leader that a status names; 0 for none. */
   long leader = 1;
@@ -357,6 +358,7 @@ final class SimulatedServers implements Transport {
 
     private void onWatchRequest(WatchRequest request) {
       WatchResponse.Builder response = WatchResponse.newBuilder().setHeader(member.header());
+      progressRequests += request.hasProgressRequest() ? 1 : 0;
       if (request.hasCreateRequest()) {
         long id = request.getCreateRequest().getWatchId();
         lastWatchStart = request.getCreateRequest().getStartRevision();

@@ -19,6 +19,9 @@ final class ProgressRequests {
   /** The attempt from which on watches in the future are suspected of blocking the response. */
   private static final int UNBLOCKING_ATTEMPT = 2;
 
+  /** The time that a watcher's response may take. An earlier repetition only adds more of them. */
+  private static final Duration RESPONSE_TIME = Duration.ofNanos(100_000);
+
   private final Loop loop;
   private final Position position;
   private final Supplier<@Nullable WatchStream> stream;
@@ -104,7 +107,8 @@ final class ProgressRequests {
       open.requestProgress();
     }
     if (!goals.isEmpty()) {
-      timer = loop.schedule(backoff.next(), this::send);
+      timer =
+          loop.schedule(backoff.next().plus(RESPONSE_TIME.multipliedBy(goals.size())), this::send);
     }
   }
 }
