@@ -20,6 +20,7 @@
     <errorprone.options>-XepDisableWarningsInGeneratedCode -Xep:ImmutableEnumChecker:OFF -XepExcludedPaths:.*/generated-sources/.* -XepOpt:NullAway:CustomInitializerAnnotations=org.openjdk.jmh.annotations.Setup</errorprone.options>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <curator.version>5.9.0</curator.version>
+    <spring-boot.version>4.2.1</spring-boot.version>
     <zookeeper.version>3.10.0</zookeeper.version>
     <!-- Pins transitive dependencies that come in several versions. -->
     <grpc.version>1.86.0</grpc.version>
@@ -116,6 +117,19 @@
           <artifactId>slf4j-simple</artifactId>
         </exclusion>
       </exclusions>
+    </dependency>
+    <!-- Only on the class path of the profile growth. -->
+    <dependency>
+      <groupId>io.replistore</groupId>
+      <artifactId>replistore-spring-boot-starter</artifactId>
+      <version>${project.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-autoconfigure</artifactId>
+      <version>${spring-boot.version}</version>
+      <scope>provided</scope>
     </dependency>
     <!-- The systems to compare with. -->
     <dependency>
@@ -258,6 +272,21 @@
         <bench.virtual>false</bench.virtual>
         <bench.jvm.args>-Detcd=${bench.etcd} "-Dserver.jvm.args=${server.jvm.args}" -Dbench.baseline=${bench.baseline} -Dbench.virtual=${bench.virtual} -Xmx1g --enable-native-access=ALL-UNNAMED</bench.jvm.args>
         <bench.main>io.replistore.bench.compare.Compare ${compare}</bench.main>
+      </properties>
+    </profile>
+    <!-- ./mvnw -q -pl store-tools/bench -am compile exec:exec -Dgrowth="features=reads via=client" -->
+    <profile>
+      <id>growth</id>
+      <activation>
+        <property>
+          <name>growth</name>
+        </property>
+      </activation>
+      <properties>
+        <exec.classpathScope>test</exec.classpathScope>
+        <!-- The first compiler settles at once, and removes no allocations. -->
+        <bench.jvm.args>-Xmx4g -XX:TieredStopAtLevel=1 -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED</bench.jvm.args>
+        <bench.main>io.replistore.bench.growth.Growth ${growth}</bench.main>
       </properties>
     </profile>
   </profiles>
