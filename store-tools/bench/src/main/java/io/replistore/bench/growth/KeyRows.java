@@ -194,6 +194,7 @@ final class KeyRows {
             one(
                 kv.put(key("/leased/", 0), VALUE, o -> o.lease(large).withPrevious()).previous()
                     != null));
+    s.row("TTL", () -> one(leases.timeToLiveWithoutKeys(large).granted().equals(LONG)));
     s.row("TTL with keys", () -> expect(s.size / 10, leases.timeToLive(large).keys().size()));
     s.row("list", () -> leases.list().leases().size());
     s.row(
