@@ -55,10 +55,16 @@ cache_name() {
   sum=$(cksum <"$1") && echo "$stem.${sum%% *}.aot"
 }
 
+# The JVM would run the cached classes of a jar that was overwritten. cp -p keeps the modification
+# time, so ask for the change time too, where find supports it.
+is_current() {
+  [ ! "$self" -nt "$1" ] && [ -z "$(find -H "$self" -cnewer "$1")" ]
+}
+
 # Sets cache to the usable cache, if any, and deletes the others.
 find_cache() {
   for file in "$stem".*.aot; do
-    if [ -f "$file" ] && [ "$file" = "$(cache_name "$file")" ] && [ ! "$self" -nt "$file" ]; then
+    if [ -f "$file" ] && [ "$file" = "$(cache_name "$file")" ] && is_current "$file"; then
       cache=$file
     else
       rm -f "$file"
@@ -104,7 +110,7 @@ create_cache() {
   if has_memory &&
     aot_step -XX:AOTMode=record @training@ "$work/data" &&
     aot_step -XX:AOTMode=create -XX:AOTCache="$work/cache" &&
-    mv -f "$work/cache" "$(cache_name "$work/cache")"; then
+    mv -f "$work/cache" "$(cache_name "$work/cache")" && find_cache; then
     rm -rf "$work" "$stem".*.ran
   else
     rm -rf "${work:?}"/*
@@ -151,7 +157,7 @@ can_notify() {
 
 cache=
 if layout=$(layout_options) && stem=$(cache_stem); then
-  find_cache || { may_train "$@" && has_run_before && create_cache && find_cache; }
+  find_cache || { may_train "$@" && has_run_before && create_cache; }
 fi >/dev/null 2>&1
 notify=
 can_notify "$@" && notify=yes

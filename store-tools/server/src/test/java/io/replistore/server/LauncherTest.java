@@ -162,6 +162,24 @@ class LauncherTest {
   }
 
   @Test
+  void jarOverwrittenWithTheSameSizeAndTime_getsANewCache() throws Exception {
+    threeRuns();
+    FileTime time = Files.getLastModifiedTime(launcher);
+    Files.write(launcher, Files.readAllBytes(launcher));
+    Files.setLastModifiedTime(launcher, time);
+
+    assertThat(threeRuns()).containsExactly("plain", "cached", "cached");
+  }
+
+  @Test
+  void jarFromTheFuture_doesNotTrainAgainAndAgain() throws Exception {
+    Files.setLastModifiedTime(launcher, FileTime.from(Instant.now().plus(Duration.ofDays(1))));
+    threeRuns();
+    assertThat(threeRuns()).containsOnly("plain");
+    assertThat(trainings()).hasSize(1);
+  }
+
+  @Test
   void damagedCache_isReplaced() throws Exception {
     threeRuns();
     Files.writeString(files().getFirst(), "clashes\n");
