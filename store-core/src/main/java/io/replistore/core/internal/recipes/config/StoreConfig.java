@@ -231,7 +231,7 @@ public final class StoreConfig<T> implements ConfigView<T> {
           Optional.empty(),
           Optional.of(values));
     } catch (RuntimeException e) {
-      boolean isReread = before.valid().isPresent() && isSame(stored, before.stored());
+      boolean isReread = before.valid().isPresent() && stored.isSameAs(before.stored());
       return new ConfigState<>(
           number,
           stored,
@@ -242,10 +242,6 @@ public final class StoreConfig<T> implements ConfigView<T> {
           Optional.of(new ConfigRejection(revision, MaskedFailure.of(e, content))),
           Optional.of(values));
     }
-  }
-
-  private static boolean isSame(StoredValues first, StoredValues second) {
-    return first.revision().equals(second.revision()) && first.content().equals(second.content());
   }
 
   /**
@@ -269,7 +265,7 @@ public final class StoreConfig<T> implements ConfigView<T> {
         return;
       }
       StoredValues stored = StoredValues.of(prefix, snapshot.get());
-      boolean isNewer = !isSame(stored, before.stored());
+      boolean isNewer = !stored.isSameAs(before.stored());
       if (!isNewer && isLive) {
         return;
       }

@@ -101,4 +101,8 @@ record StoredValues(
   Compare noPutSince() {
     return Compare.modRevision(KeyRange.prefix(prefix)).isLessThan(revision.next());
   }
+
+  boolean isSameAs(StoredValues other) {
+    return revision().equals(other.revision()) && content().equals(other.content());
+  }
 }
