@@ -18,6 +18,7 @@ import io.replistore.api.internal.Log;
 import io.replistore.api.internal.MessageText;
 import io.replistore.api.kv.RangeOptions;
 import io.replistore.core.internal.common.log.Slf4jLog;
+import io.replistore.core.internal.recipes.runtime.KeyReads;
 import io.replistore.core.internal.recipes.runtime.RecipeStore;
 import io.replistore.core.internal.recipes.session.RecipeKeys;
 import io.replistore.core.internal.recipes.session.RecipeKind;
@@ -108,10 +109,14 @@ public record AdminScope(SessionSource sessions, AdminOptions options) {
   /**
    * A page of the keys in a directory.
    *
-   * @param describe returns the item for an ID and its entry; empty omits it
+   * @param related returns another key for an ID; the ID is omitted if that was deleted meanwhile
+   * @param describe returns the item for an entry of the directory, and that of its related key
    */
   public <T> Page<T> page(
-      RecipeKeys directory, PageOptions page, BiFunction<String, KeyValue, Optional<T>> describe) {
+      RecipeKeys directory,
+      PageOptions page,
+      Function<String, Bytes> related,
+      BiFunction<KeyValue, KeyValue, T> describe) {
     KeyRange matching = KeyRange.prefix(directory.key(page.prefix()));
     Bytes end = Objects.requireNonNull(matching.endExclusive());
     Bytes from = Collections.max(List.of(matching.start(), directory.key(page.after() + '\0')));
@@ -122,10 +127,11 @@ public record AdminScope(SessionSource sessions, AdminOptions options) {
                     KeyRange.closedOpen(from, end), o -> o.serializable().limit(page.limit() + 1L))
                 .toList();
     List<T> items =
-        entries.stream()
-            .limit(page.limit())
-            .flatMap(entry -> describe.apply(directory.rest(entry.key()), entry).stream())
-            .toList();
+        new KeyReads(store()::txn, o -> o)
+            .read(
+                entries.stream().limit(page.limit()).toList(),
+                entry -> related.apply(directory.rest(entry.key())),
+                describe);
     return new Page<>(
         items,
         entries.size() > page.limit()

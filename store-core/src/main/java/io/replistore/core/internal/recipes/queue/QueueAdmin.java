@@ -15,7 +15,6 @@ import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.internal.MessageText;
 import io.replistore.api.kv.Compare;
-import io.replistore.api.kv.GetOptions;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.RangeOptions;
 import io.replistore.api.kv.TxnOptions;
@@ -69,15 +68,14 @@ public record QueueAdmin(AdminScope scope, QueueKind kind) {
     return scope.page(
         keys.claimDirectory(),
         page,
-        (id, claim) ->
-            valueOf(keys.item(id))
-                .map(state ->
-                    new ClaimedItem(
-                        id,
-                        Claimer.instanceIn(claim.value()),
-                        claim.lease(),
-                        scope.ageOf(claim.createRevision()),
-                        Deliveries.of(state).count())));
+        keys::item,
+        (claim, state) ->
+            new ClaimedItem(
+                keys.claimDirectory().rest(claim.key()),
+                Claimer.instanceIn(claim.value()),
+                claim.lease(),
+                scope.ageOf(claim.createRevision()),
+                Deliveries.of(state.value()).count()));
   }
 
   public Page<DeadItem> deadLetters(String queue, PageOptions page) {
@@ -87,19 +85,15 @@ public record QueueAdmin(AdminScope scope, QueueKind kind) {
     return scope.page(
         dead.itemDirectory(),
         page,
-        (id, item) ->
-            valueOf(dead.value(id))
-                .map(value ->
-                    new DeadItem(
-                        id,
-                        Deliveries.of(item.value()).deadLetter(),
-                        value.slice(0, Math.min(value.length(), DeadItem.VALUE_BYTES_MAX)),
-                        value.length())));
-  }
-
-  /** Empty if the item was completed since it was listed. */
-  private Optional<Bytes> valueOf(Bytes key) {
-    return scope.store().kv().get(key, GetOptions::serializable).find().map(KeyValue::value);
+        dead::value,
+        (item, stored) -> {
+          Bytes value = stored.value();
+          return new DeadItem(
+              dead.itemDirectory().rest(item.key()),
+              Deliveries.of(item.value()).deadLetter(),
+              value.slice(0, Math.min(value.length(), DeadItem.VALUE_BYTES_MAX)),
+              value.length());
+        });
   }
 
   public int redrive(String queue, Collection<String> ids) {

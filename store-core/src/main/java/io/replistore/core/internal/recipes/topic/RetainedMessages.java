@@ -9,6 +9,7 @@ import io.replistore.api.error.CompactedException;
 import io.replistore.api.error.UndecodableException;
 import io.replistore.api.error.UndecodableException.Part;
 import io.replistore.api.kv.GetResult;
+import io.replistore.core.internal.recipes.runtime.KeyReads;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -23,17 +24,14 @@ import java.util.stream.Stream;
  * memory; the values are read in pieces. Not thread-safe.
  */
 final class RetainedMessages {
-  /** How many messages are read at once. This also limits the memory for their values. */
-  private static final int PIECE_MESSAGES_MAX = 32;
-
-  private final ReplicatedStore store;
+  private final KeyReads reads;
   private final Revision at;
   private final Revision trimmed;
   private final Deque<Position> left;
 
   private RetainedMessages(
       ReplicatedStore store, Revision at, Revision trimmed, Deque<Position> left) {
-    this.store = store;
+    this.reads = new KeyReads(store::txn, o -> o.atRevision(at));
     this.at = at;
     this.trimmed = trimmed;
     this.left = left;
@@ -93,22 +91,19 @@ final class RetainedMessages {
   }
 
   /**
-   * Takes the next messages, never splitting a revision.
+   * Takes as many messages as one request reads, which limits the memory for their values. It never
+   * splits a revision.
    *
    * @throws CompactedException if the snapshot's revision was compacted
    */
   List<KeyValue> next() {
     List<Position> taken = new ArrayList<>();
     while (!left.isEmpty()
-        && (taken.size() < PIECE_MESSAGES_MAX
+        && (taken.size() < reads.batchSize()
             || left.getFirst().revision().equals(taken.getLast().revision()))) {
       taken.add(left.removeFirst());
     }
-    // One by one, because together they may exceed the response size limit.
-    return taken.stream()
-        .map(position -> store.kv().get(position.key(), o -> o.serializable().atRevision(at)))
-        .flatMap(message -> message.find().stream())
-        .toList();
+    return reads.read(taken, Position::key, (_, message) -> message);
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.replistore.core.internal.recipes.topic;
 
+import static io.replistore.core.internal.recipes.RecipeContract.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -23,6 +24,7 @@ import io.replistore.api.topic.TopicListener;
 import io.replistore.api.topic.TopicStart;
 import io.replistore.api.topic.TopicSubscription;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -258,6 +260,35 @@ public abstract class TopicContract {
     topic.publishAll(List.of("z3"));
     topic.publishAll(List.of("z4", "z5"));
     assertThat(kept()).isBetween(5L, 9L);
+  }
+
+  @Test
+  void startAtOldest_largeMessagesAmongManySmallOnes_getsAllInOrder() {
+    Topic<String> mixed = store.coordination().topic("mixed", Codec.utf8());
+    List<String> all = new ArrayList<>();
+    for (int i = 0; i < 3; i++) {
+      List<String> small = Collections.nCopies(100, "small" + i);
+      String large = i + "x".repeat(900_000);
+      mixed.publishAll(small);
+      mixed.publish(large);
+      all.addAll(small);
+      all.add(large);
+    }
+    List<String> received = new CopyOnWriteArrayList<>();
+    TopicListener<String> listener =
+        new TopicListener<>() {
+          @Override
+          public void onMessages(TopicBatch<String> batch) {
+            batch.messages().forEach(message -> received.add(message.value()));
+          }
+
+          @Override
+          public void onGap(TopicGap gap) {}
+        };
+
+    try (TopicSubscription _ = mixed.subscribe(TopicStart.oldest(), listener)) {
+      eventually(() -> received.equals(all));
+    }
   }
 
   @Test

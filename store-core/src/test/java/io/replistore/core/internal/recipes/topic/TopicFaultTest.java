@@ -99,11 +99,22 @@ class TopicFaultTest extends ScriptedFixture implements TopicListener<String> {
     listeners = tasks::add;
     subscribe();
     tasks.remove().run();
-    assertThat(calls).hasSize(32);
+    assertThat(calls).hasSize(1);
 
     compact();
     runTasks();
     assertThat(calls).isEqualTo(messages);
+  }
+
+  @Test
+  void retainedMessages_shareRequests() {
+    IntStream.range(0, 129).forEach(i -> publisher.publish("a"));
+
+    subscribe();
+
+    assertThat(calls).hasSize(129);
+    assertThat(script.count("kv.get")).as("the mark of the trimmed messages").isOne();
+    assertThat(script.count("txn.commit")).isEqualTo(3);
   }
 
   @Test
