@@ -13,6 +13,9 @@ package io.replistore.api.coordination;
  * are rejected. As a bean under the Spring starter, the worker starts with the application context
  * or before a bean that depends on it, and stops with the context.
  *
+ * <p><b>Threads.</b> An idle worker has one thread. Further ones start when items arrive, and exit
+ * after 10 seconds without work.
+ *
  * <p><b>Interrupts.</b> A handler is interrupted at its {@linkplain WorkerOptions#itemTimeout
  * timeout}, when its claim is lost, and when {@link #close} stops waiting. That delivery has failed
  * even if the handler then returns, unless it has completed the claim itself. A handler that is

@@ -75,20 +75,33 @@ final class StoreConsumer implements QueueConsumer {
     }
   }
 
+  /** The thread of a worker that takes an item. Neither method may block. */
+  interface Taker {
+    /** Whether it waits, now that no item is available. */
+    boolean mayWait();
+
+    /** An item has been reserved for it, and its claim follows. */
+    void onAssigned();
+  }
+
   /**
-   * Takes an item for a thread of a worker; null at the deadline, or if the waiter is outdated.
+   * Takes an item for a thread of a worker; null at the deadline, if the waiter is outdated, or if
+   * the thread may not wait.
    *
    * @param previous completed together with the new claim, or before the thread waits
    */
-  @Nullable StoreClaim takeFor(Waiter waiter, BoundSession session, @Nullable StoreClaim previous) {
+  @Nullable StoreClaim takeFor(
+      Taker taker, Waiter waiter, BoundSession session, @Nullable StoreClaim previous) {
     RequestTimeouts timing = RequestTimeouts.DEFAULT;
     Caller caller = new Caller(session, timing, /* isWorker= */ true, previous);
-    BooleanSupplier mustComplete = () -> previous != null && previous.isFinished();
+    BooleanSupplier mustReturn =
+        () -> (previous != null && previous.isFinished()) || !taker.mayWait();
     StoreClaim claim = null;
     while (claim == null) {
       Optional<Item> item =
-          queue.next(waiter, checked(session), timing, this::checkCall, mustComplete);
+          queue.next(waiter, checked(session), timing, this::checkCall, mustReturn);
       if (item.isPresent()) {
+        taker.onAssigned();
         claim = new Claimer(storage, queue, caller, item.get()).claim(null);
       } else if (previous != null && previous.isFinished()) {
         previous.completeWith(storage.store(), TxnRequest.when(), timing);

@@ -32,11 +32,16 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A worker: one {@link Slot} for each concurrent item. Its threads are its own, because handlers
  * may block for longer, and in greater numbers, than the store's listener pools allow.
+ *
+ * <p>Slots start on demand. One of them waits for the next item, and starts another before it
+ * claims that item, so a burst is claimed concurrently. Any other slot ends when it finds no item,
+ * and leaves its thread to the pool.
  */
 final class StoreWorker implements QueueWorker, OpenWork.Work {
   private static final Log log = Slf4jLog.of(StoreWorker.class);
@@ -60,6 +65,12 @@ final class StoreWorker implements QueueWorker, OpenWork.Work {
   /** The slots that are running and not abandoned. */
   private final Set<Slot> slots = ConcurrentHashMap.newKeySet();
 
+  /** How many more slots may start. */
+  private final Semaphore vacancies;
+
+  /** The slot that waits for the next item. */
+  private final AtomicReference<@Nullable Slot> waiting = new AtomicReference<>();
+
   private final AtomicBoolean isStopping = new AtomicBoolean();
 
   /** Completes when it has stopped, and no slot is left. */
@@ -77,6 +88,7 @@ final class StoreWorker implements QueueWorker, OpenWork.Work {
     this.pace = new WorkerPace(storage.ticker(), options, storage.options().deliveriesMax());
     this.health = new WorkerHealth(storage, options, pace);
     this.place = new Place(storage, /* isOfWorker= */ true);
+    this.vacancies = new Semaphore(slots);
     this.threads =
         new DaemonPool(
             "replistore-worker-" + storage.printableName(), 2 * slots, 2 * slots, () -> {});
@@ -84,15 +96,22 @@ final class StoreWorker implements QueueWorker, OpenWork.Work {
 
   static QueueWorker start(QueueStorage storage, QueueHandler handler, WorkerOptions options) {
     StoreWorker worker = new StoreWorker(storage, handler, options);
-    for (int i = 0; i < options.concurrency(); i++) {
-      worker.addSlot(false);
-    }
+    worker.addSlot(false);
     storage.sessions().registry().work().add(storage.printableName(), worker, worker.drained);
     return worker;
   }
 
+  /** Does nothing if the concurrency is reached. */
   private void addSlot(boolean followsFailedRetry) {
-    Tasks.executeOrRetry(threads, storage.ticker(), new Slot(followsFailedRetry), () -> {});
+    if (!isStopping.get() && vacancies.tryAcquire()) {
+      Tasks.executeOrRetry(threads, storage.ticker(), new Slot(followsFailedRetry), () -> {});
+    }
+  }
+
+  private void addSlotUnlessOneWaits() {
+    if (waiting.get() == null) {
+      addSlot(false);
+    }
   }
 
   /** Takes no further item. Returns false if that was already so. */
@@ -167,7 +186,7 @@ final class StoreWorker implements QueueWorker, OpenWork.Work {
   }
 
   /** The loop of one thread. */
-  private final class Slot implements Runnable, HandlerCall.Owner {
+  private final class Slot implements Runnable, StoreConsumer.Taker, HandlerCall.Owner {
     final Semaphore wakeUp = new Semaphore(0);
     final CompletableFuture<Boolean> ended = new CompletableFuture<>();
     private final Backoff backoff = new Backoff();
@@ -177,6 +196,13 @@ final class StoreWorker implements QueueWorker, OpenWork.Work {
     private @Nullable StoreClaim previous;
 
     private boolean hasFailed;
+
+    /** Whether it waits even beside another slot: for its probe, or to report that it works. */
+    private boolean mustWait;
+
+    /** Whether it has found no item while another slot waits. */
+    private boolean isSurplus;
+
     private volatile long beganNanos;
 
     /** Whether its last item was a retry that has failed again. A replacement inherits this. */
@@ -229,6 +255,9 @@ final class StoreWorker implements QueueWorker, OpenWork.Work {
         previous = take(pace.beginProbe(this));
         if (previous != null) {
           process(previous);
+        } else if (isSurplus) {
+          end();
+          addSlotUnlessOneWaits(); // The other slot may have got an item, and found no vacancy.
         }
       } finally {
         pace.endProbe(this);
@@ -250,7 +279,14 @@ final class StoreWorker implements QueueWorker, OpenWork.Work {
       Worker worker =
           new Worker(
               pace, takesShare, followsFailedRetry, pause, place.prefix(), options.itemTimeout());
-      StoreClaim next = consumer.takeFor(new Waiter(deadline, storage, worker), current, previous);
+      mustWait = isProbe || hasFailed;
+      isSurplus = false;
+      StoreClaim next;
+      try {
+        next = consumer.takeFor(this, new Waiter(deadline, storage, worker), current, previous);
+      } finally {
+        waiting.compareAndSet(this, null);
+      }
       if (hasFailed) {
         hasFailed = false;
         backoff.reset();
@@ -259,6 +295,18 @@ final class StoreWorker implements QueueWorker, OpenWork.Work {
         pace.onProbeFoundNothing(deadline.nanos() - timeout.toNanos());
       }
       return next;
+    }
+
+    @Override
+    public boolean mayWait() {
+      isSurplus = !waiting.compareAndSet(null, this) && !equals(waiting.get()) && !mustWait;
+      return !isSurplus;
+    }
+
+    @Override
+    public void onAssigned() {
+      waiting.compareAndSet(this, null);
+      addSlotUnlessOneWaits();
     }
 
     private void process(StoreClaim claim) {
@@ -332,9 +380,7 @@ final class StoreWorker implements QueueWorker, OpenWork.Work {
       health.onHandlerAbandoned();
       pace.endProbe(this);
       end();
-      if (!isStopping.get()) {
-        addSlot(followsFailedRetry);
-      }
+      addSlot(followsFailedRetry);
     }
 
     void onDrainTimeout() {
@@ -358,7 +404,9 @@ final class StoreWorker implements QueueWorker, OpenWork.Work {
         var _ = Futures.of(() -> storage.store().async().txn(storage.keys().cleanUp()));
         drained.complete(null);
       }
-      ended.complete(true);
+      if (ended.complete(true)) {
+        vacancies.release();
+      }
     }
   }
 }

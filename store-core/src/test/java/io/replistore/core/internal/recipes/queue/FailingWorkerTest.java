@@ -88,6 +88,11 @@ class FailingWorkerTest extends WorkerFixture {
     assertThat(registry.blocked().describe()).isEmpty();
   }
 
+  private static boolean allSlotsSleepExcept(int busy) {
+    long sleeping = threadsIn("sleep");
+    return sleeping > 0 && slots() == sleeping + busy;
+  }
+
   /** Returns when one thread handles the first of three good items, which follow three bad ones. */
   private QueueWorker startProbingWithThreeThreads(QueueHandler good) {
     Semaphore failures = new Semaphore(0);
@@ -104,9 +109,9 @@ class FailingWorkerTest extends WorkerFixture {
     eventually(() -> begun.size() == 3);
     clock.advance(SECOND);
     failures.release(3);
-    eventually(() -> queue.deadLetters().size() == 3 && threadsIn("sleep") == 3);
+    eventually(() -> queue.deadLetters().size() == 3 && allSlotsSleepExcept(0));
     numbered("good", 3).forEach(queue::add);
-    eventually(() -> threadsIn("sleep") == 2 && begun.size() == 4);
+    eventually(() -> allSlotsSleepExcept(1) && begun.size() == 4);
     return worker;
   }
 
@@ -128,9 +133,9 @@ class FailingWorkerTest extends WorkerFixture {
           rejectBad(claim);
         };
     workers.add(StoreWorker.start(small, handler, WorkerOptions.DEFAULT.concurrency(3)));
-    eventually(() -> begun.size() == 30 && threadsIn("sleep") == 3);
+    eventually(() -> begun.size() == 30 && allSlotsSleepExcept(0));
     clock.advance(SECOND);
-    eventually(() -> begun.size() > 30 && threadsIn("sleep") == 3);
+    eventually(() -> begun.size() > 30 && allSlotsSleepExcept(0));
 
     add("good");
 

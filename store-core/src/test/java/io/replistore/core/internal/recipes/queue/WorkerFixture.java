@@ -44,6 +44,14 @@ abstract class WorkerFixture extends ScriptedFixture {
         .count();
   }
 
+  static long slots() {
+    return Thread.getAllStackTraces().values().stream()
+        .flatMap(Stream::of)
+        .filter(frame -> frame.getClassName().endsWith("StoreWorker$Slot"))
+        .filter(frame -> frame.getMethodName().equals("run"))
+        .count();
+  }
+
   QueueWorker start(
       long deliveriesMax, UnaryOperator<WorkerOptions> options, QueueHandler handler) {
     QueueWorker worker =
