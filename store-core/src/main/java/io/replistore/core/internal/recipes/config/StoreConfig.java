@@ -78,6 +78,7 @@ public final class StoreConfig<T> implements ConfigView<T> {
   private final RecipeStore scope;
   private final ConfigOptions options;
   private final Object lock = new Object();
+  private final EvaluationTurns turns = new EvaluationTurns();
 
   /** Written with the lock held. The reader is called without the lock. */
   private volatile ConfigState<T> known = ConfigState.nothing();
@@ -416,7 +417,7 @@ public final class StoreConfig<T> implements ConfigView<T> {
 
   /** A caller that has awaited a rejection may compact or restart next. */
   private CompletableFuture<Void> processAndSave() {
-    process();
+    turns.run(this::process);
     ConfigState<T> state = known;
     if (state.rejected().isEmpty() || recorder.isEmpty()) {
       return CompletableFuture.completedFuture(null);
@@ -461,7 +462,7 @@ public final class StoreConfig<T> implements ConfigView<T> {
     }
 
     private void follow() {
-      process();
+      turns.run(StoreConfig.this::process);
       listeners.report(known);
     }
 
