@@ -3,6 +3,7 @@ package io.replistore.spring.internal.config;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.regex.MatchResult;
@@ -24,6 +25,11 @@ import org.springframework.core.env.EnumerablePropertySource;
  */
 final class ListGaps extends AbstractBindHandler {
   private static final Pattern ELEMENT = Pattern.compile("(?<=\\[)[^]]+|[^.\\[\\]]+");
+
+  private static final Pattern INDEX = Pattern.compile("0|[1-9]\\d{0,17}");
+
+  /** The indexes below each name; null until a list is stored. A handler serves one binding. */
+  private @Nullable Map<ConfigurationPropertyName, Map<String, MatchResult>> lists;
 
   private static final class GapException extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -73,7 +79,7 @@ final class ListGaps extends AbstractBindHandler {
     return super.onStart(name, target, context);
   }
 
-  static void check(
+  void check(
       ConfigurationPropertyName name,
       Class<?> type,
       Iterable<ConfigurationPropertySource> sources) {
@@ -88,26 +94,32 @@ final class ListGaps extends AbstractBindHandler {
       if (source.containsDescendantOf(name) == ConfigurationPropertyState.PRESENT) {
         if (source.getUnderlyingSource() instanceof EnumerablePropertySource<?> origin
             && origin.getName().equals(StorePropertySource.NAME)) {
-          checkIndexes(name, origin.getPropertyNames());
+          lists = lists == null ? findIndexes(origin) : lists;
+          checkIndexes(lists.getOrDefault(name, Map.of()));
         }
         return;
       }
     }
   }
 
-  private static void checkIndexes(ConfigurationPropertyName list, String[] properties) {
-    Map<String, MatchResult> indexes = new HashMap<>();
-    for (String property : properties) {
-      if (list.isAncestorOf(StoredInputs.relaxed(property))) {
-        ELEMENT
-            .matcher(property)
-            .results()
-            .skip(list.getNumberOfElements())
-            .findFirst()
-            .filter(element -> element.group().matches("0|[1-9]\\d{0,17}"))
-            .ifPresent(index -> indexes.put(property, index));
+  /** Parses each name once for all lists, because a map may have a list in each entry. */
+  private static Map<ConfigurationPropertyName, Map<String, MatchResult>> findIndexes(
+      EnumerablePropertySource<?> stored) {
+    Map<ConfigurationPropertyName, Map<String, MatchResult>> lists = new HashMap<>();
+    for (String property : stored.getPropertyNames()) {
+      ConfigurationPropertyName name = StoredInputs.relaxed(property);
+      List<MatchResult> elements = ELEMENT.matcher(property).results().toList();
+      for (int i = 0; i < Math.min(elements.size(), name.getNumberOfElements()); i++) {
+        if (INDEX.matcher(elements.get(i).group()).matches()) {
+          lists.computeIfAbsent(name.chop(i), _ -> new HashMap<>()).put(property, elements.get(i));
+        }
       }
     }
+    return lists;
+  }
+
+  /** {@code indexes} has the index of each property in one list. */
+  private static void checkIndexes(Map<String, MatchResult> indexes) {
     long[] used =
         indexes.values().stream()
             .mapToLong(index -> Long.parseLong(index.group()))

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.springframework.beans.BeanUtils;
+import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
@@ -22,7 +23,11 @@ import org.springframework.util.unit.DataSize;
  * Converts properties to the simple types of a class's setters, without creating an instance. The
  * class may be a connection pool or a client, whose constructor and setters have side effects.
  */
-record SetterTypes(Binder binder, Iterable<ConfigurationPropertySource> sources) {
+record SetterTypes(Binder binder, Iterable<ConfigurationPropertySource> sources, ListGaps gaps) {
+  SetterTypes(Binder binder, Iterable<ConfigurationPropertySource> sources) {
+    this(binder, sources, new ListGaps(BindHandler.DEFAULT));
+  }
+
   /** Throws a {@code BindException} if a property below {@code name} cannot be converted. */
   void check(ConfigurationPropertyName name, Class<?> type) {
     if (!hasPropertiesBelow(name)) {
@@ -36,7 +41,7 @@ record SetterTypes(Binder binder, Iterable<ConfigurationPropertySource> sources)
       }
       Method setter = property.getWriteMethod();
       if (!isSimple(target)) {
-        ListGaps.check(name.append(dashed), target, sources);
+        gaps.check(name.append(dashed), target, sources);
         if (!target.getName().startsWith("java.")) {
           check(name.append(dashed), target);
         }
