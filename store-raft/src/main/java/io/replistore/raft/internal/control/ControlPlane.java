@@ -15,6 +15,7 @@ import io.replistore.raft.internal.common.context.LeaderTracker;
 import io.replistore.raft.internal.common.context.MemberContext;
 import io.replistore.raft.internal.common.context.ReplicationControl;
 import io.replistore.raft.internal.common.identity.ClusterIdGuard;
+import io.replistore.raft.internal.common.lifecycle.Lifecycle.State;
 import io.replistore.raft.internal.common.peers.HeaderProbe;
 import io.replistore.raft.internal.common.peers.KnownPeers;
 import io.replistore.raft.internal.common.peers.Prober;
@@ -48,6 +49,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -173,7 +175,13 @@ public final class ControlPlane implements ControlLoop.Round {
       start.onNamesake();
       return Optional.empty(); // The silence of peers is no evidence during the isolation.
     }
+    boolean wasJoining = context.lifecycle().state() == State.JOINING;
     Optional<Duration> nextStep = bootstrap().step();
+    if (wasJoining != (context.lifecycle().state() == State.JOINING)) {
+      // Polls show the leader the new incarnation, and later show this member that it is ready.
+      loop.followUp();
+      membership.reporter().check(); // A round may wait for a silent peer.
+    }
     List<HeaderProbe> wanted = new ArrayList<>(prober.listed().probes());
     wanted.addAll(bootstrap().probes());
     wanted.addAll(splitBrain.probes());
@@ -261,7 +269,13 @@ public final class ControlPlane implements ControlLoop.Round {
     if (sender.equals(context.members().isolation().prober())) {
       throw new UnavailableException("the probe has reached its own sender");
     }
+    OptionalInt before = peers.get(sender).incarnation();
     peers.onPolledBy(sender, header);
+    if (context.leadership().view().isLeading()
+        && header.incarnation() != 0
+        && !peers.get(sender).incarnation().equals(before)) {
+      loop.followUp(); // It may be waiting to be admitted.
+    }
     MemberTable table = context.members().table();
     boolean isRemoved = table.removed().contains(sender);
     boolean isReplaced =

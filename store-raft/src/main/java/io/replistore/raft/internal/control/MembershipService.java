@@ -104,8 +104,8 @@ final class MembershipService {
     changes = new MemberChangeRequests(context, leader, this::rejection);
     configured = new ConfiguredPeers(context, peers, state::fail);
     addresses = new AddressUpdates(context, prober);
-    lookup = new AddressLookup(context, base.storeThreads().events(), loop::react);
     reporter = new SettingsReporter(context, loop);
+    lookup = new AddressLookup(context, base.storeThreads().events(), this::afterDiscovery);
     controller =
         new MembershipController(context, loop, prober, leader, replication, configured, reporter);
     autopilot = new AutopilotView(context, controller, reporter);
@@ -127,6 +127,14 @@ final class MembershipService {
     if (driver.mayRaiseVersion(context.members().table())) {
       driver.wake(); // The last member has been upgraded, or the rollback window has ended.
     }
+  }
+
+  /** A new instance may not have known any address to announce itself at. */
+  private void afterDiscovery(Runnable onResult) {
+    loop.react(() -> {
+      onResult.run();
+      reporter.check();
+    });
   }
 
   /** Runs the discovery now, because silent peers can delay the first round. Any thread. */

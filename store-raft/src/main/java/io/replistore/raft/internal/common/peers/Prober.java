@@ -19,6 +19,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -215,10 +216,12 @@ public final class Prober {
    * Like {@link #lookAt}, with the result in the table. Does nothing while an earlier search for
    * {@code id} is in progress.
    *
-   * @param onChange called if the result differs from the previous one
+   * @param onChange called if the result differs from the previous one, or shows another
+   *     incarnation
    */
   public void search(MemberId id, String address, Consumer<Presence> onChange) {
     if (searching.add(id)) {
+      OptionalInt incarnation = known.get(id).incarnation();
       Retries.begin(
           () -> lookAt(id, address, FIRST_CONTACT_TIMEOUT),
           (found, error) -> {
@@ -226,7 +229,8 @@ public final class Prober {
             Presence before = known.get(id).presenceAt(address);
             known.update(peers -> peers.withSighting(id, new Peer.Sighting(address, presence)));
             searching.remove(id);
-            if (presence != before) {
+            if (presence != before
+                || (presence.isReachable() && !known.get(id).incarnation().equals(incarnation))) {
               onChange.accept(presence);
             }
           });

@@ -28,6 +28,8 @@ public final class ControlLoop implements Executor {
   /** The factor by which the interval grows while the cluster is idle. */
   private static final int IDLE_INTERVALS = 4;
 
+  private static final Duration FOLLOW_UP_MIN = Duration.ofMillis(50);
+
   private final Ticker ticker;
   private final Executor thread;
   private final Duration interval;
@@ -37,6 +39,7 @@ public final class ControlLoop implements Executor {
   // Only used by the thread.
   private boolean isStarted;
   private Ticker.@Nullable Timer reaction;
+  private Ticker.Timer followUp = () -> {};
   private boolean isPolling;
   private boolean isRoundWanted;
 
@@ -89,6 +92,22 @@ public final class ControlLoop implements Executor {
       isRoundWanted = true;
       begin(() -> {});
     });
+  }
+
+  /**
+   * Starts an extra round, and further ones at doubling delays for most of an idle interval. For an
+   * event whose effects only polls reveal, such as a new learner that catches up.
+   */
+  public void followUp() {
+    execute(() -> followUp(FOLLOW_UP_MIN));
+  }
+
+  private void followUp(Duration delay) {
+    followUp.cancel();
+    wake();
+    if (!closed && delay.compareTo(interval.multipliedBy(IDLE_INTERVALS / 2)) < 0) {
+      followUp = ticker.schedule(delay, () -> execute(() -> followUp(delay.multipliedBy(2))));
+    }
   }
 
   /**

@@ -85,6 +85,15 @@ public final class ClusterObserver {
   }
 
   /**
+   * Whether the leader has reached a candidate, and knows which incarnation to admit. An instance
+   * may learn of the cluster only from the leader's first call, and chooses its incarnation then.
+   */
+  public static boolean isAdmissible(MemberSettings candidate, PeerTable peers) {
+    Peer peer = peers.get(candidate.member());
+    return peer.presenceAt(candidate.address()).isReachable() && peer.incarnation().isPresent();
+  }
+
+  /**
    * The inputs for the next step.
    *
    * @param obstacle a reason that blocks every step, if one is already known
@@ -100,7 +109,7 @@ public final class ClusterObserver {
         sinceVotersChanged(),
         table.members().stream().map(member -> known(member, peers.get(member.id()))).toList(),
         candidates(peers).stream()
-            .filter(one -> peers.get(one.member()).presenceAt(one.address()).isReachable())
+            .filter(one -> isAdmissible(one, peers))
             .map(one -> new Newcomer(one.member(), one.address()))
             .toList());
   }

@@ -118,11 +118,15 @@ public final class MembershipController {
     if (!context.leadership().view().isLeading() || table.isEmpty()) {
       return CompletableFuture.failedFuture(new NotLeaderSignal());
     }
+    Optional<MemberSettings> before = known.get(reported.member()).settings();
     known.onAnnouncement(reported);
-    if (transfersVote(reported)) {
+    boolean isMember = table.get(reported.member()).isPresent();
+    // An instance that cannot be admitted repeats its announcement in each of its rounds.
+    boolean isNews = !known.get(reported.member()).settings().equals(before);
+    if ((isNews && !isMember) || transfersVote(reported)) {
       loop.wake();
     }
-    return CompletableFuture.completedFuture(table.get(reported.member()).isPresent());
+    return CompletableFuture.completedFuture(isMember);
   }
 
   private boolean transfersVote(MemberSettings reported) {
@@ -159,7 +163,7 @@ public final class MembershipController {
   private void searchForCandidates(PeerTable peers, ConfiguredPeers.Growth growth) {
     if (config.voters().isPresent()) {
       observer.candidates(peers).stream()
-          .filter(one -> !peers.get(one.member()).presenceAt(one.address()).isReachable())
+          .filter(one -> !ClusterObserver.isAdmissible(one, peers))
           .limit(SEARCHES_MAX)
           .forEach(one -> prober.search(one.member(), one.address(), found -> onFound(one, found)));
     }
@@ -173,7 +177,9 @@ public final class MembershipController {
   }
 
   private void onFound(MemberSettings newcomer, Presence found) {
-    if (!found.isReachable()) {
+    if (found.isReachable()) {
+      loop.followUp();
+    } else {
       log.warn(
           "a joining instance is unreachable at its configured address store={} member={} other={} address={}",
           members.cluster(),
@@ -301,7 +307,9 @@ public final class MembershipController {
     isChanging = false;
     MemberChange change = step.change();
     boolean hasFailedBefore = failed.remove(change);
-    if (error != null) {
+    if (error == null) {
+      loop.followUp(); // The next step may be due. A failed one waits for a periodic round.
+    } else {
       failed.add(change);
     }
     // After an unknown outcome the change continues, or the next leader decides again.
