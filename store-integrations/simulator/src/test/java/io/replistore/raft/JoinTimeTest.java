@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.Member;
+import io.replistore.api.cluster.MemberId;
 import io.replistore.core.NeedsProcesses;
 import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
@@ -64,6 +65,20 @@ class JoinTimeTest {
 
       assertServesWithinARound(
           () -> cluster.join("d", o -> o.join().discover(() -> addresses)).store());
+    }
+  }
+
+  @Test
+  void learnerThatWasAddedJustBeforeItsStart() throws InterruptedException {
+    try (TestCluster cluster =
+        TestCluster.open(o -> o.size(3).awaitTimeout(LONG).config(c -> c.electionTimeout(ROUND)))) {
+      ReplicatedStore leader = cluster.leader().store();
+      leader.kv().put("k", "v");
+      String address = voters(leader).getFirst().address().replaceFirst("\\ba\\b", "d");
+      Thread.sleep(ROUND.multipliedBy(10));
+      leader.cluster().membership().addLearner(MemberId.of("d"), address);
+
+      assertServesWithinARound(() -> cluster.join("d").store());
     }
   }
 

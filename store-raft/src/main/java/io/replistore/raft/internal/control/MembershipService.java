@@ -155,6 +155,9 @@ final class MembershipService {
   void onTable() {
     leader.wake();
     driver.wake();
+    if (context.members().learners().stream().anyMatch(leader::isAssumed)) {
+      loop.followUp(); // It is probably being started.
+    }
   }
 
   /** Has the control loop compare {@code table} with the configured peers. */

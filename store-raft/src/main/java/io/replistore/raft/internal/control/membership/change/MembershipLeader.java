@@ -45,11 +45,14 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
@@ -83,6 +86,11 @@ public final class MembershipLeader {
   private final Procedures procedures;
   private final MemberClock clock;
   private final Duration requestTimeout;
+
+  /**
+   * The learners that were added before their incarnation was known, each with the term of that.
+   */
+  private final Map<MemberId, Long> assumed = new ConcurrentHashMap<>();
 
   /** Completes when the table or the leader changes, and is then replaced. */
   private final AtomicReference<CompletableFuture<Void>> nextWake =
@@ -298,8 +306,25 @@ public final class MembershipLeader {
     if (!isAt(add.id(), add.address(), responseTimeout)) {
       checkNotElsewhere(add);
     }
-    int incarnation = prober.known().get(add.id()).incarnation().orElse(Incarnation.FIRST);
-    return new AddLearner(add.id(), add.address(), incarnation);
+    OptionalInt incarnation = prober.known().get(add.id()).incarnation();
+    assumed.compute(add.id(), (_, _) -> incarnation.isPresent() ? null : leadership.view().term());
+    return new AddLearner(add.id(), add.address(), incarnation.orElse(Incarnation.FIRST));
+  }
+
+  /**
+   * Whether the table has a placeholder for the incarnation of {@code id}: this leader has added it
+   * before it was running, and has never seen that incarnation. Any thread.
+   */
+  public boolean isAssumed(MemberId id) {
+    if (prober.known().get(id).incarnation().equals(OptionalInt.of(Incarnation.FIRST))) {
+      assumed.remove(id);
+    }
+    return Objects.equals(assumed.get(id), leadership.view().term())
+        && members
+            .table()
+            .get(id)
+            .filter(one -> !one.voter() && one.incarnation() == Incarnation.FIRST)
+            .isPresent();
   }
 
   /**

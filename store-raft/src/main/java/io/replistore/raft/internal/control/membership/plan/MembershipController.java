@@ -192,8 +192,10 @@ public final class MembershipController {
   private Situation situation(PeerTable peers, ConfiguredPeers.Growth growth) {
     MemberTable table = members.table();
     List<MemberId> all = table.members().stream().map(MemberEntry::id).toList();
+    // Replication that has just begun counts as responding, even to an incarnation that never was.
     Set<MemberId> replicating =
         all.stream()
+            .filter(id -> !leader.isAssumed(id))
             .filter(id -> id.equals(members.self()) || replication.isResponding(id))
             .collect(Collectors.toSet());
     return new Situation(
