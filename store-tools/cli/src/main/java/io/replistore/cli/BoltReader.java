@@ -3,6 +3,7 @@ package io.replistore.cli;
 import static io.replistore.cli.MalformedException.check;
 
 import io.replistore.api.Bytes;
+import io.replistore.api.UnsafeBytes;
 import io.replistore.api.error.InvalidBackupException;
 import io.replistore.api.error.InvalidBackupException.Problem;
 import java.nio.ByteBuffer;
@@ -137,19 +138,20 @@ final class BoltReader {
 
   /** Reads the value of a key, whose size only etcd's configuration limits. */
   Bytes readValue(Extent extent) {
-    return Bytes.copyOf(buffer(extent, Integer.MAX_VALUE));
+    return UnsafeBytes.wrap(
+        file.readUnbuffered(extent.offset(), length(extent, Integer.MAX_VALUE)).array());
   }
 
   ByteBuffer buffer(Extent extent) {
-    return buffer(extent, LENGTH_MAX);
+    return file.read(extent.offset(), length(extent, LENGTH_MAX));
   }
 
-  private ByteBuffer buffer(Extent extent, int lengthMax) {
+  private static int length(Extent extent, int lengthMax) {
     if (extent.length() > lengthMax) {
       throw new MalformedException(
           "an entry has " + extent.length() + " bytes, but the limit is " + lengthMax);
     }
-    return file.read(extent.offset(), (int) extent.length());
+    return (int) extent.length();
   }
 
   private static long unsigned(ByteBuffer buffer, int at) {

@@ -18,7 +18,6 @@ import io.replistore.core.internal.store.backup.format.KeyVersion;
 import io.replistore.core.internal.store.codec.StoreSize;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -137,21 +136,18 @@ final class EtcdImport {
     if (EtcdSchema.isBump(at, record.length(), compacted)) {
       return;
     }
-    KeyVersion version = EtcdRecord.read(database, at, record).version();
+    EtcdRecord parsed = EtcdRecord.read(database, at, record);
+    KeyVersion version = parsed.version();
     revision = version.mod();
     nextSub = version.sub() + 1;
     versions++;
-    ByteBuffer data = ByteBuffer.allocate(2 * Long.BYTES + at.length());
-    data.putLong(record.offset()).putLong(record.length()).put(at.asReadOnlyBuffer());
-    sorter.add(version.key(), version.deleted() ? Bytes.empty() : Bytes.copyOf(data.flip()));
+    sorter.add(version.key(), version.deleted() ? Bytes.empty() : parsed.summary());
   }
 
   private void forEachKey(Consumer<EtcdRecord> action) {
     sorter.forEach((key, data) -> {
       if (!data.isEmpty()) {
-        ByteBuffer in = data.asReadOnlyBuffer();
-        Extent record = new Extent(in.getLong(), in.getLong());
-        action.accept(EtcdRecord.read(database, Bytes.copyOf(in), record));
+        action.accept(EtcdRecord.ofSummary(key, data));
       }
     });
   }

@@ -3,6 +3,7 @@ package io.replistore.cli;
 import static io.replistore.cli.MalformedException.check;
 
 import io.replistore.api.Bytes;
+import io.replistore.api.UnsafeBytes;
 import io.replistore.cli.BoltReader.Extent;
 import io.replistore.core.internal.store.backup.format.KeyVersion;
 import java.nio.ByteBuffer;
@@ -15,6 +16,7 @@ import java.nio.ByteBuffer;
  */
 record EtcdRecord(KeyVersion version, Extent value) {
   private static final int VALUE_FIELD = 5;
+  private static final int SUMMARY_BYTES = 6 * Long.BYTES + Integer.BYTES;
 
   /** A tag and a number, as varints. */
   private static final int FIELD_HEADER_BYTES_MAX = 20;
@@ -45,6 +47,29 @@ record EtcdRecord(KeyVersion version, Extent value) {
       at += number;
     }
     return new EtcdRecord(EtcdSchema.version(revision, fields), value);
+  }
+
+  /** All but the key of a put, so that its record need not be read and parsed again. */
+  Bytes summary() {
+    ByteBuffer out = ByteBuffer.allocate(SUMMARY_BYTES);
+    out.putLong(version.mod()).putInt(version.sub());
+    out.putLong(version.create()).putLong(version.version()).putLong(version.lease());
+    return UnsafeBytes.wrap(out.putLong(value.offset()).putLong(value.length()).array());
+  }
+
+  static EtcdRecord ofSummary(Bytes key, Bytes summary) {
+    ByteBuffer in = ByteBuffer.wrap(UnsafeBytes.array(summary));
+    return new EtcdRecord(
+        new KeyVersion(
+            key,
+            in.getLong(),
+            in.getInt(),
+            false,
+            in.getLong(),
+            in.getLong(),
+            in.getLong(),
+            Bytes.empty()),
+        new Extent(in.getLong(), in.getLong()));
   }
 
   KeyVersion withValue(BoltReader database) {

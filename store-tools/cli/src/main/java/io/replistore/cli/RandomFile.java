@@ -62,20 +62,26 @@ final class RandomFile implements AutoCloseable {
   /** The bytes at {@code offset}, little-endian. They remain valid after further calls. */
   ByteBuffer read(long offset, int length) {
     if (offset < windowAt || offset + length > windowAt + window.limit()) {
-      flush();
-      window = ByteBuffer.allocate((int) Math.max(length, Math.min(READ_BYTES, size - offset)));
+      window = readUnbuffered(offset, (int) Math.max(length, Math.min(READ_BYTES, size - offset)));
       windowAt = offset;
-      try {
-        while (window.hasRemaining()) {
-          if (channel.read(window, offset + window.position()) < 0) {
-            throw new EOFException("it was truncated while it was read");
-          }
-        }
-      } catch (IOException e) {
-        throw failure("read", e);
-      }
     }
     return window.slice((int) (offset - windowAt), length).order(ByteOrder.LITTLE_ENDIAN);
+  }
+
+  /** A new buffer with exactly these bytes, for a read that no neighboring one follows. */
+  ByteBuffer readUnbuffered(long offset, int length) {
+    flush();
+    ByteBuffer bytes = ByteBuffer.allocate(length);
+    try {
+      while (bytes.hasRemaining()) {
+        if (channel.read(bytes, offset + bytes.position()) < 0) {
+          throw new EOFException("it was truncated while it was read");
+        }
+      }
+    } catch (IOException e) {
+      throw failure("read", e);
+    }
+    return bytes.flip();
   }
 
   /** Passes the first {@code length} bytes to {@code action}. */
