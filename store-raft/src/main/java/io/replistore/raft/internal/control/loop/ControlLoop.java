@@ -28,7 +28,7 @@ public final class ControlLoop implements Executor {
   /** The factor by which the interval grows while the cluster is idle. */
   private static final int IDLE_INTERVALS = 4;
 
-  private static final Duration FOLLOW_UP_MIN = Duration.ofMillis(50);
+  private static final Duration FOLLOW_UP_STEP = Duration.ofMillis(50);
 
   private final Ticker ticker;
   private final Executor thread;
@@ -95,18 +95,18 @@ public final class ControlLoop implements Executor {
   }
 
   /**
-   * Starts an extra round, and further ones at doubling delays for most of an idle interval. For an
+   * Starts an extra round, and further ones at growing delays, up to half an interval. For an
    * event whose effects only polls reveal, such as a new learner that catches up.
    */
   public void followUp() {
-    execute(() -> followUp(FOLLOW_UP_MIN));
+    execute(() -> followUp(FOLLOW_UP_STEP));
   }
 
   private void followUp(Duration delay) {
     followUp.cancel();
     wake();
-    if (!closed && delay.compareTo(interval.multipliedBy(IDLE_INTERVALS / 2)) < 0) {
-      followUp = ticker.schedule(delay, () -> execute(() -> followUp(delay.multipliedBy(2))));
+    if (!closed && delay.compareTo(interval.dividedBy(2)) <= 0) {
+      followUp = ticker.schedule(delay, () -> execute(() -> followUp(delay.plus(FOLLOW_UP_STEP))));
     }
   }
 
