@@ -95,8 +95,8 @@ public final class ControlLoop implements Executor {
   }
 
   /**
-   * Starts an extra round, and further ones at growing delays, up to half an interval. For an
-   * event whose effects only polls reveal, such as a new learner that catches up.
+   * Starts an extra round, and further ones at growing delays, up to half an interval. For an event
+   * whose effects only polls reveal, such as a new learner that catches up.
    */
   public void followUp() {
     execute(() -> followUp(FOLLOW_UP_STEP));
