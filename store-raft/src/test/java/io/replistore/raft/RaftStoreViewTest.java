@@ -125,6 +125,7 @@ class RaftStoreViewTest {
 
         assertThat(part.kv().range(KeyRange.all()).count()).isEqualTo(number);
         assertThat(part.leases().timeToLive(lease).keys()).hasSize(number);
+        assertThat(part.leases().timeToLiveWithoutKeys(lease).keys()).isEmpty();
         assertThatThrownBy(() -> part.leases().revoke(lease))
             .isInstanceOf(NotPermittedException.class);
         assertThatThrownBy(() -> member.leases().revoke(lease, RANGE))

@@ -30,7 +30,8 @@ class PeerCallTest {
             PeerCall.ADDRESS,
             PeerCall.UPGRADE_PROGRESS,
             PeerCall.FINALIZE_UPGRADE,
-            PeerCall.SPACE);
+            PeerCall.SPACE,
+            PeerCall.TIME_TO_LIVE_WITHOUT_KEYS);
 
     for (int number = 0; number < released.size(); number++) {
       assertThat(PeerCall.of(number, false)).isSameAs(released.get(number));
