@@ -59,11 +59,16 @@ public final class RangeReader {
     if (options.projection() == Projection.COUNT_ONLY) {
       return new RangePage(List.of(), false, count(reader, range, at));
     }
+    if (options.sort().target() != Sort.Target.KEY) {
+      return readSorted(reader, range, at, options, meter);
+    }
     // The history is slower to read backwards, which only pays if the read can stop early.
     boolean isPastAndReversed = at != reader.revision() && options.sort().descending();
-    if (options.sort().target() != Sort.Target.KEY
-        || (isPastAndReversed && options.limit() == RangeOptions.UNLIMITED)) {
-      return readSorted(reader, range, at, options, meter);
+    if (isPastAndReversed && options.limit() == RangeOptions.UNLIMITED) {
+      try (EntryCursor cursor = reader.cursorAt(range, at)) {
+        RangePage all = readInKeyOrder(reader, cursor, options, meter);
+        return new RangePage(all.keyValues().reversed(), false, all.count());
+      }
     }
     try (Scan scan = new Scan(reader, range, at, Direction.of(options.sort()))) {
       RangePage first = readInKeyOrder(reader, scan.cursor(), options, meter);
