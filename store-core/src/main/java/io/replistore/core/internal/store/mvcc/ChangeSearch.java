@@ -1,5 +1,6 @@
 package io.replistore.core.internal.store.mvcc;
 
+import io.replistore.api.Bytes;
 import io.replistore.core.internal.store.codec.HistoryCodec;
 import io.replistore.core.internal.store.codec.IndexEntry;
 import io.replistore.core.internal.store.codec.RevisionCodec;
@@ -36,6 +37,9 @@ final class ChangeSearch {
   /** A seek is cheaper than stepping over more old versions than this, or over their tombstones. */
   private static final int STEPS_PER_SEEK = 4;
 
+  /** The objects of a search and of its reader. */
+  private static final int OVERHEAD_BYTES = 400;
+
   private final EventSelection selection;
   private final int foundMax;
   private final long base;
@@ -69,10 +73,19 @@ final class ChangeSearch {
     this.resumeAt = HistoryCodec.start(selection.range().start());
   }
 
-  /** Whether this search can serve a scan of {@code view} that is at {@code revision}. */
-  boolean covers(ReadView view, long revision) {
-    // After a repair, the store is behind an earlier view for a while.
-    return first <= revision && revision <= last && last <= view.revision();
+  /** Whether this search can serve a scan that is at {@code revision}. */
+  boolean covers(long revision) {
+    return first <= revision && revision <= last;
+  }
+
+  /** The approximate size on the heap, with the range, which outlives a closed watcher here. */
+  long bytes() {
+    Bytes end = selection.range().endExclusive();
+    long bounds = (long) selection.range().start().length() + (end == null ? 0 : end.length());
+    return OVERHEAD_BYTES
+        + bounds
+        + (resumeAt == null ? 0 : resumeAt.length)
+        + (long) Long.BYTES * found.length;
   }
 
   /** Notes that the scan has found an event. */
@@ -104,7 +117,7 @@ final class ChangeSearch {
         : RevisionCodec.encode(revision(found[next]), (int) found[next]);
   }
 
-  /** Any view will do, because only a compaction changes the versions up to {@link #last}. */
+  /** A later view will do, because only a compaction changes the versions up to {@link #last}. */
   private void search(ReadView view, byte[] start, long stepsMax) {
     byte[] end = HistoryCodec.end(selection.range().endExclusive());
     try (StorageIterator versions = view.snapshot().iterator(Table.INDEX, start, end)) {

@@ -39,7 +39,7 @@ public final class EventReader {
   private final EventSelection selection;
   private final int foundMax;
 
-  /** Continues from page to page, because a large range takes longer than one page may. */
+  /** Only set during a read; {@link PausedSearches} has it between two pages. */
   private @Nullable ChangeSearch search;
 
   public EventReader(MvccStore store, EventSelection selection) {
@@ -70,15 +70,20 @@ public final class EventReader {
   public Page read(long from, int eventsMax) {
     return store.read(view -> {
       checkReadable(view, from);
-      Page page =
-          selection.range().isSingle()
-              ? readVersions(
-                  view, versions(view, selection.range().start(), from, eventsMax), eventsMax)
-              : readRange(view, from, eventsMax);
-      if (page.next() > view.revision()) {
+      if (selection.range().isSingle()) {
+        return readVersions(
+            view, versions(view, selection.range().start(), from, eventsMax), eventsMax);
+      }
+      search = view.searches().take(this);
+      try {
+        Page page = readRange(view, from, eventsMax);
+        if (search != null && page.next() <= view.revision()) {
+          view.searches().put(this, search);
+        }
+        return page;
+      } finally {
         search = null;
       }
-      return page;
     });
   }
 
@@ -105,7 +110,7 @@ public final class EventReader {
           before = events.size();
           bytesBefore = bytes;
         }
-        if (search == null || !search.covers(view, main)) {
+        if (search == null || !search.covers(main)) {
           search = new ChangeSearch(view, selection, main, foundMax);
         }
         byte[] record = records.value();
@@ -124,7 +129,7 @@ public final class EventReader {
           passed += record.length;
           search.onSkipped(view, main, record.length);
         }
-        byte[] target = search.covers(view, main) && search.isComplete() ? search.after(key) : null;
+        byte[] target = search.covers(main) && search.isComplete() ? search.after(key) : null;
         // Events often follow each other, and a step is cheaper than a seek.
         if (target == null || (isEvent && RevisionCodec.main(target) <= main + 1)) {
           records.next();

@@ -36,7 +36,10 @@ final class PublishedView {
   private volatile ReadView view;
   private volatile boolean closed;
 
-  /** Publishes the content of {@code storage}, with a range cache of {@code cacheBytesMax}. */
+  /**
+   * Publishes the content of {@code storage}, with a range cache of {@code cacheBytesMax} and an
+   * eighth as much for the searches of watchers.
+   */
   PublishedView(Supplier<OrderedStorage> storage, long cacheBytesMax) {
     this.storage = storage;
     this.cacheBytesMax = cacheBytesMax;
@@ -47,7 +50,8 @@ final class PublishedView {
   private ReadView newest() {
     StoreMeta meta = storedMeta(storage.get());
     RangeCache ranges = new RangeCache(cacheBytesMax, meta.revision());
-    return new ReadView(meta, storage.get().snapshot(), new RangeCounts(), ranges);
+    PausedSearches searches = new PausedSearches(cacheBytesMax / 8);
+    return new ReadView(meta, storage.get().snapshot(), new RangeCounts(), ranges, searches);
   }
 
   /** The metadata that {@code storage} holds. */

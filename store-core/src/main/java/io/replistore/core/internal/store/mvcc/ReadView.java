@@ -36,19 +36,26 @@ public final class ReadView extends KeyReader implements AutoCloseable {
   private final StorageSnapshot snapshot;
   private final RangeCounts counts;
   private final RangeCache ranges;
+  private final PausedSearches searches;
   private final RefCount readers;
 
-  ReadView(StoreMeta meta, StorageSnapshot snapshot, RangeCounts counts, RangeCache ranges) {
+  ReadView(
+      StoreMeta meta,
+      StorageSnapshot snapshot,
+      RangeCounts counts,
+      RangeCache ranges,
+      PausedSearches searches) {
     this.meta = meta;
     this.snapshot = snapshot;
     this.counts = counts;
     this.ranges = ranges;
+    this.searches = searches;
     this.readers = new RefCount(snapshot::close);
   }
 
   /** A view of a later state, with the same caches. */
   ReadView next(StoreMeta later, StorageSnapshot content) {
-    return new ReadView(later, content, counts, ranges);
+    return new ReadView(later, content, counts, ranges, searches);
   }
 
   /** Registers a reader, which must close the view. Returns false if the view is retired. */
@@ -74,6 +81,10 @@ public final class ReadView extends KeyReader implements AutoCloseable {
 
   StoreMeta meta() {
     return meta;
+  }
+
+  PausedSearches searches() {
+    return searches;
   }
 
   public StoreSize size() {

@@ -74,6 +74,45 @@ class ChangeSearchTest {
     assertThat(cost(2, 2_000)).isEqualTo(12_000);
   }
 
+  @Test
+  void resume_moreSearchesThanFitInMemory_forgetsTheOldestAndLosesNoEvent() {
+    put("other/", 0, 10_000, 0);
+    for (int i = 0; i < 3; i++) {
+      put("own/", 0, 1_000, 0);
+    }
+    // Each holds 3,000 positions, and this store has 128 KiB for them.
+    List<EventReader> readers =
+        Stream.generate(() -> new EventReader(store, OWN)).limit(8).toList();
+    readers.forEach(reader -> assertThat(reader.read(2, 1).next()).isEqualTo(4));
+    List<Long> costs = new ArrayList<>();
+
+    for (EventReader reader : List.of(readers.getLast(), readers.getFirst())) {
+      long before = counter.steps();
+      assertThat(reader.read(2, 3_000).events()).hasSize(3_000);
+      costs.add(counter.steps() - before);
+    }
+
+    assertThat(costs.getFirst()).isLessThan(3_100);
+    assertThat(costs.getLast()).as("has searched again").isGreaterThan(6_000);
+  }
+
+  @Test
+  void resume_repairReplacesTheLaterHistory_deliversTheNewEvents() {
+    List<String> shared = List.of("other/", "own/", "own/", "other/");
+    shared.forEach(prefix -> put(prefix, 0, prefix.equals("own/") ? 1 : 500, 0));
+    put("other/", 0, 1, 0);
+    EventReader reader = new EventReader(store, OWN);
+    long next = reader.read(2, 1).next();
+
+    store.replaceStorage(new InMemoryStorage());
+    shared.forEach(prefix -> put(prefix, 0, prefix.equals("own/") ? 1 : 500, 0));
+    put("own/", 0, 1, 0);
+
+    assertThat(reader.read(next, 16).events())
+        .map(event -> event.revision().value())
+        .containsExactly(4L, 6L);
+  }
+
   /** The store changes and is compacted between the pages, and some pages are read again. */
   @ParameterizedTest
   @ValueSource(ints = {2, 16, 10_000})
