@@ -25,7 +25,7 @@ public final class Growth {
   private static final long ROUNDS_NANOS = 500_000_000;
 
   /** A mark counts only if each of these attempts has it. */
-  private static final int ATTEMPTS = 3;
+  private static final int ATTEMPTS = 4;
 
   private final Map<String, String> filters =
       new HashMap<>(Map.of("features", "", "via", "", "rows", "", "scale", ""));
@@ -99,6 +99,7 @@ public final class Growth {
         try {
           Result result = measure(name, via, row, small, large);
           for (int attempt = 1; attempt < ATTEMPTS && result.isMarked(); attempt++) {
+            awaitIdle(larger);
             result = measure(name, via, row, small, large);
           }
           results.add(result);

@@ -23,6 +23,7 @@ import io.replistore.api.kv.Sort;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.api.lease.Leases;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -99,14 +100,19 @@ final class KeyRows {
         () -> one(s.store.coordination().admin().usage("/leased/").total().keys() > 0));
   }
 
-  /** Each call reads the next 100 of all keys, and the call after the last page starts again. */
+  /**
+   * Each call reads the next 100 of all keys. It starts again after 90 pages, so that the cache
+   * holds as much at both sizes. Those are more ranges than the store keeps counts of.
+   */
   static Row.Call pages(boolean isDown, Function<KeyRange, List<Bytes>> read) {
     AtomicReference<KeyRange> rest = new AtomicReference<>(ALL);
+    AtomicInteger calls = new AtomicInteger();
     return () -> {
-      List<Bytes> page = read.apply(rest.get());
-      if (page.isEmpty()) {
-        page = read.apply(ALL);
+      int number = calls.getAndIncrement() % 90;
+      if (number == 45) {
+        var _ = read.apply(ALL); // Keeps its count, so that the next start is not a first count.
       }
+      List<Bytes> page = read.apply(number == 0 ? ALL : rest.get());
       one((page.getFirst().compareTo(page.getLast()) > 0) == isDown);
       rest.set(isDown ? ALL.before(page.getLast()) : ALL.after(page.getLast()));
       return expect(100, page.size());
