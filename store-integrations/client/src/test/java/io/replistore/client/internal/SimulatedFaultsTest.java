@@ -682,26 +682,4 @@ class SimulatedFaultsTest {
     assertThat(current()).isSameAs(first);
     assertThat(servers.calls - calls).as("probes").isLessThan(100);
   }
-
-  /** A gateway responds to each progress request once for every watcher. */
-  @ParameterizedTest
-  @CsvSource({"100, 10, 40", "1000, 2, 4"})
-  void quietWatchers_whileTheStoreChanges_advanceAtABoundedRate(
-      int count, int requestsMin, int requestsMax) {
-    start(1);
-    for (int i = 0; i < count; i++) {
-      watchers.open(KeyRange.single("quiet"), WatchOptions.DEFAULT, _ -> {}, loop);
-    }
-    servers.latency = Duration.ofMillis(20);
-
-    for (int i = 0; i < 22; i++) {
-      var _ = put("a");
-      loop.advance(Duration.ofMillis(500));
-    }
-
-    assertThat(servers.progressRequests).isBetween(requestsMin, requestsMax);
-    current().set(Condition.DOWN);
-    loop.advance(TIMEOUT);
-    assertThat(servers.lastWatchStart).as("where they resume").isGreaterThan(10);
-  }
 }

@@ -57,6 +57,12 @@ final class SimulatedServers implements Transport {
   int statusCalls;
   int progressRequests;
 
+  /** How many of the next progress requests get no response. */
+  int progressRequestsToDrop;
+
+  /** Whether each watch responds to a progress request, as on a gateway; one per millisecond. */
+  boolean isProgressPerWatch;
+
   /** The leader that a status names; 0 for none. */
   long leader = 1;
 
@@ -368,6 +374,14 @@ final class SimulatedServers implements Transport {
         after(random.nextBoolean() ? 1 : 60, () -> member.run(this::confirmCreation));
       } else if (request.hasCancelRequest()) {
         watches.remove(request.getCancelRequest().getWatchId());
+      } else if (progressRequestsToDrop > 0) {
+        progressRequestsToDrop--;
+      } else if (isProgressPerWatch) {
+        int millis = 0;
+        for (long id : watches.keySet()) {
+          WatchResponse progress = response.setWatchId(id).build();
+          loop.schedule(Duration.ofMillis(++millis), () -> deliver(progress));
+        }
       } else if (watches.values().stream()
           .allMatch(watch ->
               watch.next > member.applied && watch.request.getStartRevision() <= member.applied)) {

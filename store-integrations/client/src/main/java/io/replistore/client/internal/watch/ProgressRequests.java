@@ -19,9 +19,6 @@ final class ProgressRequests {
   /** The attempt from which on watches in the future are suspected of blocking the response. */
   private static final int UNBLOCKING_ATTEMPT = 2;
 
-  /** The time that a watcher's response may take. An earlier repetition only adds more of them. */
-  private static final Duration RESPONSE_TIME = Duration.ofNanos(100_000);
-
   private final Loop loop;
   private final Position position;
   private final Supplier<@Nullable WatchStream> stream;
@@ -30,6 +27,9 @@ final class ProgressRequests {
   private Ticker.Timer timer = () -> {};
   private boolean isDue;
   private int attempts;
+
+  /** The number of goals when the pause before the next repetition began. */
+  private int goalsBeforePause;
 
   /**
    * What a watcher waits for.
@@ -95,11 +95,14 @@ final class ProgressRequests {
   }
 
   private void send() {
+    // A gateway responds once per watcher. A repetition would only add to what is still arriving.
+    boolean isArriving = !isDue && goals.size() < goalsBeforePause;
     isDue = false;
     List.copyOf(goals.keySet()).forEach(this::check);
     WatchStream open = stream.get();
     long known = position.revision();
     if (open != null
+        && !isArriving
         && goals.keySet().stream().anyMatch(one -> open.contains(one) && one.next() <= known)) {
       if (attempts++ >= UNBLOCKING_ATTEMPT) {
         open.startFutureWatchesAt(known);
@@ -107,8 +110,8 @@ final class ProgressRequests {
       open.requestProgress();
     }
     if (!goals.isEmpty()) {
-      timer =
-          loop.schedule(backoff.next().plus(RESPONSE_TIME.multipliedBy(goals.size())), this::send);
+      goalsBeforePause = goals.size();
+      timer = loop.schedule(backoff.next(), this::send);
     }
   }
 }

@@ -46,14 +46,6 @@ public final class Watchers implements WatchStream.Observer {
   /** How often quiet watchers are advanced, so that they do not resume at a compacted revision. */
   private static final Duration ADVANCE_INTERVAL = Duration.ofSeconds(1);
 
-  /**
-   * Advancing costs a response for each watcher, so every further this many add an interval, up to
-   * {@link #INTERVALS_MAX}.
-   */
-  private static final int WATCHERS_PER_INTERVAL = 200;
-
-  private static final int INTERVALS_MAX = 60;
-
   private static final Duration OVERLOAD_PAUSE = Duration.ofSeconds(1);
 
   private final Loop loop;
@@ -72,7 +64,6 @@ public final class Watchers implements WatchStream.Observer {
   private boolean isPausing;
   private long openedNanos;
   private int shortStreams;
-  private int intervals;
 
   public Watchers(
       Loop loop,
@@ -314,17 +305,11 @@ public final class Watchers implements WatchStream.Observer {
   }
 
   private void advanceAll() {
-    boolean isDue =
-        ++intervals >= Math.min(Math.ceilDiv(all.size(), WATCHERS_PER_INTERVAL), INTERVALS_MAX);
-    intervals = isDue ? 0 : intervals;
     for (RemoteWatcher watcher : all) {
       if (watcher.mailbox().tick()) {
         place(watcher);
       }
-      if (isDue
-          && stream != null
-          && stream.contains(watcher)
-          && watcher.next() <= position.revision()) {
+      if (stream != null && stream.contains(watcher) && watcher.next() <= position.revision()) {
         progress.add(watcher, false);
       }
     }
