@@ -31,6 +31,9 @@ record Cost(double nanos, double bytes, double requests) {
         cpuByThread().entrySet().stream()
             .mapToLong(now -> Math.max(0, now.getValue() - before.getOrDefault(now.getKey(), 0L)))
             .sum();
+    if (nanos == 0) {
+      throw new IllegalStateException("the clock of CPU time is too coarse for a sample");
+    }
     return new Cost(nanos / units, bytes / units, requests / units);
   }
 

@@ -64,12 +64,13 @@ final class SpringRows {
     s.row(
         "get a property beside " + kind,
         () -> one("a".equals(context.getEnvironment().getProperty(name))));
-    s.row(
+    s.growing(
         "change a property beside " + kind,
+        "a change is validated by binding the whole properties class",
         () -> {
           String rate = "" + s.next();
           live.await(store.kv().put("/app/shop/rate", rate).revision()).get();
-          return s.size * one(rate.equals(context.getEnvironment().getProperty("shop.rate")));
+          return one(rate.equals(context.getEnvironment().getProperty("shop.rate")));
         });
     s.row(
         "change a live view of " + kind,

@@ -72,7 +72,7 @@ final class WatchRows {
     }
   }
 
-  static void views(Site s) {
+  static void views(Site s) throws InterruptedException {
     Keys.fill(s.member, "/keys/", s.size, o -> o);
     s.row(
         "load",
@@ -85,6 +85,7 @@ final class WatchRows {
     Semaphore changes = new Semaphore(0);
     view.ready().join();
     view.addListener(update -> changes.release(update.changes().size()));
+    await(changes, s.size); // The first update has the whole content.
     s.row(
         "change",
         () -> {
