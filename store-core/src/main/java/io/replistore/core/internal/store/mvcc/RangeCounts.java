@@ -74,7 +74,7 @@ final class RangeCounts {
   }
 
   /**
-   * The smallest cached range that contains {@code range} and shares a bound with it. The changes
+   * The closest cached range that contains {@code range} and shares a bound with it. The changes
    * since that range was counted must not be compacted, and a count after {@code at} helps only if
    * {@code at} is recent.
    */
