@@ -21,11 +21,12 @@ case $self in /*) ;; *) self=$PWD/$self ;; esac
 # or if the JVM would reject ours, which is slower than having none.
 layout_options() {
   set -f
-  for option in ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${JAVA_OPTS:-}; do
+  for option in ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${JAVA_OPTS:-} ${_JAVA_OPTIONS:-}; do
     case $option in
       -Xshare* | -XX:*Archive* | -XX:*ClassList* | -XX:*AOT*) return 1 ;;
-      --* | @* | -agent* | -javaagent* | -Xrun* | -Xbootclasspath* | -Dcom.sun.management*) return 1 ;;
-      -Xmx* | -XX:MaxRAM* | -XX:[+-]Use* | -XX:ObjectAlignment*) printf ' %s' "$option" ;;
+      --* | @* | -agent* | -javaagent* | -Xrun* | -Xbootclasspath*) return 1 ;;
+      -Dcom.sun.management* | -XX:*FlightRecord*) return 1 ;;
+      -Xmx* | -XX:MaxHeapSize* | -XX:MaxRAM* | -XX:[+-]Use* | -XX:ObjectAlignment*) printf ' %s' "$option" ;;
     esac
   done
 }
@@ -34,7 +35,7 @@ layout_options() {
 plain_java() {
   unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
   set -f
-  exec "$java" $layout "$@"
+  exec $priority "$java" $layout "$@"
 }
 
 # Prints the common start of the file names for this JVM build, this jar and this layout.
@@ -93,8 +94,7 @@ has_run_before() {
   return 1
 }
 
-# Trains on a temporary store before the real JVM starts, so that only one JVM needs memory at a
-# time. Recording the real run would delay its shutdown by seconds.
+# Trains on a temporary store. Recording the real run would delay its shutdown by seconds.
 create_cache() {
   directory=${stem%/*}
   find "$directory"/@name@-* -prune ! -name '*.aot' \( -mtime +0 -o -name '*.jsa' \) -exec rm -rf {} +
@@ -104,9 +104,8 @@ create_cache() {
   work=$stem.work
   mkdir "$work" || return
   child=
-  trap 'abandon HUP' HUP
-  trap 'abandon INT' INT
-  trap 'abandon TERM' TERM
+  priority='nice -n 19'
+  trap abandon HUP TERM
   if has_memory &&
     aot_step -XX:AOTMode=record @training@ "$work/data" &&
     aot_step -XX:AOTMode=create -XX:AOTCache="$work/cache" &&
@@ -115,19 +114,23 @@ create_cache() {
   else
     rm -rf "${work:?}"/*
   fi
-  trap - HUP INT TERM
 }
 
-# Training needs less than 500 MiB. The JVM knows the limit of its container.
+# Training needs less than 500 MiB beside the real JVM, whose native memory gets as much. The JVM
+# knows the limit of its container.
 has_memory() {
-  ! (plain_java -Xlog:gc+init -version) | grep -Eq 'Memory: [0-4]?[0-9]?[0-9]M'
+  (plain_java -Xlog:gc+init -version) | awk '
+    function mib(size) { return size * (size ~ /T/ ? 1048576 : size ~ /G/ ? 1024 : 1) }
+    /] Memory:/ { memory = mib($NF) }
+    /] (Heap )?Max Capacity:/ { heap = mib($NF) }
+    END { exit memory - heap < 1024 }'
 }
 
 # In the background, because the shell runs no trap while it waits for a foreground command.
 # Cached adapters are machine code, which crashes on a CPU with fewer features. With the profiles of
 # the training run, each start would compile the methods that load classes.
 aot_step() {
-  plain_java -XX:AOTConfiguration="$work/recording" -XX:SelfDestructTimer=1 \
+  plain_java -XX:AOTConfiguration="$work/recording" -XX:SelfDestructTimer=10 \
     -XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching -XX:-AOTRecordTraining \
     -XX:TieredStopAtLevel=1 -Xmn16m \
     -XX:-CreateCoredumpOnCrash -XX:ErrorFile="$work/crash" -Djava.io.tmpdir="$work" \
@@ -136,16 +139,11 @@ aot_step() {
   wait "$child" && child=
 }
 
-# Ends as the program would on this signal.
+# A stopped service or a closed terminal is no failure, so the next run trains again.
 abandon() {
   [ -z "$child" ] || { kill -KILL "$child" && wait "$child"; }
   rm -rf "$work"
-  case @name@:$1 in
-    *:HUP) exit 129 ;;
-    store-server:*) exit 0 ;;
-    *:INT) exit 130 ;;
-  esac
-  exit 143
+  exit
 }
 
 # Whether systemd waits for this server's readiness, and standard input is free to carry it.
@@ -155,10 +153,18 @@ can_notify() {
     [ -c /dev/stdin ] && [ ! -t 0 ] && perl -MSocket -e 1 2>/dev/null
 }
 
-cache=
+cache= priority= train=
 if layout=$(layout_options) && stem=$(cache_stem); then
-  find_cache || { may_train "$@" && has_run_before && create_cache; }
+  find_cache || { may_train "$@" && has_run_before && train=yes; }
 fi >/dev/null 2>&1
+if [ -n "$train" ]; then
+  # Detached, because this run may be a restart after a crash, or a command in an incident. The
+  # caller may wait for its pipes and locks to be closed.
+  (
+    exec </dev/null >/dev/null 2>&1 3>&- 4>&- 5>&- 6>&- 7>&- 8>&- 9>&-
+    create_cache &
+  )
+fi
 notify=
 can_notify "$@" && notify=yes
 set -- -jar "$self" "$@"

@@ -12,10 +12,12 @@ import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -34,7 +36,9 @@ class LauncherTest {
       #!/bin/sh
       case $* in
         *-Xinternalversion) echo "${BUILD:-25}" ;;
-        *-Xlog:gc+init*) echo "[gc,init] Memory: ${MEMORY:-8G}" ;;
+        *-Xlog:gc+init*)
+          echo "[gc,init] Memory: ${MEMORY:-8G}"
+          echo "[gc,init] Heap Max Capacity: ${HEAP:-256M}" ;;
         *AOTMode=record*)
           echo "$$ $* ${JDK_JAVA_OPTIONS:-}" >>"$JAVA_HOME/trainings"
           echo noise; echo noise >&2
@@ -50,19 +54,22 @@ class LauncherTest {
   @TempDir Path directory;
 
   private final Map<String, String> environment = new HashMap<>();
+  private final List<ProcessHandle> stuck = new ArrayList<>();
   private Path launcher;
   private Path cache;
 
   @BeforeEach
   void install() throws IOException {
     script(Files.createDirectory(directory.resolve("bin")).resolve("java"), JAVA);
-    installAs("store-server");
+    String text = Files.readString(Path.of("..", "launcher.sh"));
+    launcher = script(directory.resolve("store-server"), text.replace("@name@", "store-server"));
     cache = Files.createDirectories(directory.resolve("my cache/replistore"));
   }
 
-  private void installAs(String name) throws IOException {
-    String text = Files.readString(Path.of("..", "launcher.sh"));
-    launcher = script(directory.resolve(name), text.replace("@name@", name));
+  @AfterEach
+  void endTrainings() {
+    stuck.forEach(ProcessHandle::destroyForcibly);
+    Trainings.awaitEnd(launcher);
   }
 
   private static Path script(Path file, String text) throws IOException {
@@ -71,8 +78,11 @@ class LauncherTest {
   }
 
   private Process start(String... arguments) throws IOException {
-    ProcessBuilder builder = new ProcessBuilder(launcher.toString()).redirectErrorStream(true);
-    builder.command().addAll(List.of(arguments));
+    return start(Stream.concat(Stream.of(launcher.toString()), Stream.of(arguments)).toList());
+  }
+
+  private Process start(List<String> command) throws IOException {
+    ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     builder.environment().keySet().retainAll(List.of("PATH"));
     builder.environment().put("JAVA_HOME", directory.toString());
     builder.environment().put("XDG_CACHE_HOME", cache.getParent().toString());
@@ -80,9 +90,16 @@ class LauncherTest {
     return builder.start();
   }
 
-  /** Returns all output of a run, whose exit status must be Java's. */
+  /** Returns all output of a run, after the training that it may have started. */
   private String run(String... arguments) throws Exception {
-    Process process = start(arguments);
+    String output = outputOf(start(arguments));
+    Trainings.awaitEnd(launcher);
+    return output;
+  }
+
+  /** The exit status must be Java's. */
+  private static String outputOf(Process process) throws Exception {
+    await().pollDelay(Duration.ZERO).until(() -> !process.isAlive());
     String output = new String(process.getInputStream().readAllBytes(), UTF_8);
     assertThat(process.waitFor()).as(output).isEqualTo(7);
     return output.strip();
@@ -103,18 +120,22 @@ class LauncherTest {
     }
   }
 
-  /** Returns a second run that is stuck in its training. */
-  private Process startHanging() throws Exception {
+  /** Returns the JVM of a training that is stuck. The run that started it has ended. */
+  private ProcessHandle startHanging() throws Exception {
     run();
     environment.put("HANG", "yes");
-    Process process = start();
+    // Unlike Java's Process, a shell reads the output until all writers have closed it.
+    Process shell =
+        start(
+            List.of(
+                "sh", "-c", "out=$(\"$0\" 3>&1); s=$?; echo $out; exit $s", launcher.toString()));
     environment.remove("HANG");
     await().until(() -> !trainings().isEmpty());
-    return process;
-  }
-
-  private ProcessHandle trainer() throws IOException {
-    return ProcessHandle.of(Long.parseLong(trainings().getFirst().split(" ")[0])).orElseThrow();
+    ProcessHandle trainer =
+        ProcessHandle.of(Long.parseLong(trainings().getFirst().split(" ")[0])).orElseThrow();
+    stuck.add(trainer);
+    assertThat(outputOf(shell)).isEqualTo("plain");
+    return trainer;
   }
 
   private void ageFiles() throws IOException {
@@ -129,7 +150,7 @@ class LauncherTest {
     environment.put("JAVA_OPTS", "-Xmx1g -Xlog:gc:real.log");
     environment.put("JDK_JAVA_OPTIONS", "-Dreal=1");
 
-    assertThat(threeRuns("--data-dir=real")).containsExactly("plain", "cached", "cached");
+    assertThat(threeRuns("--data-dir=real")).containsExactly("plain", "plain", "cached");
 
     assertThat(trainings()).singleElement().asString().contains("-Xmx1g").doesNotContain("real");
     assertThat(files()).singleElement().asString().endsWith(".aot");
@@ -145,18 +166,23 @@ class LauncherTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"BUILD, 26", "JAVA_OPTS, -XX:+UseZGC", "JAVA_TOOL_OPTIONS, -Xmx40g"})
+  @CsvSource({
+    "BUILD, 26",
+    "JAVA_OPTS, -XX:+UseZGC",
+    "JAVA_OPTS, -XX:MaxHeapSize=40g",
+    "JAVA_TOOL_OPTIONS, -Xmx40g"
+  })
   void changedJvm_getsItsOwnCache(String variable, String value) throws Exception {
     threeRuns();
     environment.put(variable, value);
-    assertThat(threeRuns()).containsExactly("plain", "cached", "cached");
+    assertThat(threeRuns()).containsExactly("plain", "plain", "cached");
   }
 
   @Test
   void changedJar_getsItsOwnCacheAndOldOnesAreLimited() throws Exception {
     for (int release = 0; release < 6; release++) {
       Files.writeString(launcher, Files.readString(launcher) + "\n");
-      assertThat(threeRuns()).containsExactly("plain", "cached", "cached");
+      assertThat(threeRuns()).containsExactly("plain", "plain", "cached");
     }
     assertThat(files()).hasSize(4);
   }
@@ -168,7 +194,7 @@ class LauncherTest {
     Files.write(launcher, Files.readAllBytes(launcher));
     Files.setLastModifiedTime(launcher, time);
 
-    assertThat(threeRuns()).containsExactly("plain", "cached", "cached");
+    assertThat(threeRuns()).containsExactly("plain", "plain", "cached");
   }
 
   @Test
@@ -183,13 +209,16 @@ class LauncherTest {
   void damagedCache_isReplaced() throws Exception {
     threeRuns();
     Files.writeString(files().getFirst(), "clashes\n");
-    assertThat(threeRuns()).containsExactly("plain", "cached", "cached");
+    assertThat(threeRuns()).containsExactly("plain", "plain", "cached");
   }
 
   @ParameterizedTest
   @CsvSource({
-    "MEMORY, 384M",
+    "MEMORY, 1024M",
+    "HEAP, 7500M",
+    "_JAVA_OPTIONS, -javaagent:a.jar",
     "JAVA_OPTS, -XX:AOTMode=auto",
+    "JAVA_OPTS, -XX:StartFlightRecording",
     "JAVA_OPTS, --add-opens java.base/java.lang=ALL-UNNAMED",
     "JAVA_TOOL_OPTIONS, -javaagent:a.jar"
   })
@@ -211,37 +240,32 @@ class LauncherTest {
 
     environment.clear();
     ageFiles();
-    assertThat(run()).isEqualTo("cached");
-  }
-
-  @ParameterizedTest
-  @CsvSource({"store-server, 0", "replistore, 143"})
-  void signalDuringTraining_endsBothAtOnce(String name, int status) throws Exception {
-    installAs(name);
-    Process process = startHanging();
-    ProcessHandle trainer = trainer();
-
-    process.toHandle().destroy();
-
-    assertThat(process.getInputStream()).isEmpty();
-    assertThat(process.waitFor()).isEqualTo(status);
-    assertThat(trainer.isAlive()).isFalse();
-    assertThat(run()).isEqualTo("cached");
+    assertThat(List.of(run(), run())).containsExactly("plain", "cached");
   }
 
   @Test
-  void anotherRunIsTrainingOrWasKilled_runsWithoutWaiting() throws Exception {
-    Process process = startHanging();
-    try {
-      assertThat(run()).isEqualTo("plain");
-    } finally {
-      process.destroyForcibly().waitFor();
-      trainer().destroyForcibly();
-    }
+  void signalToTheTraining_endsItsJvmAndTheNextRunTrainsAgain() throws Exception {
+    ProcessHandle trainer = startHanging();
+
+    trainer.parent().orElseThrow().destroy();
+
+    Trainings.awaitEnd(launcher);
+    assertThat(trainer.isAlive()).isFalse();
+    assertThat(List.of(run(), run())).containsExactly("plain", "cached");
+  }
+
+  @Test
+  void trainingHangsOrWasKilled_noRunWaitsForIt() throws Exception {
+    ProcessHandle trainer = startHanging();
+    assertThat(outputOf(start())).isEqualTo("plain");
+
+    trainer.parent().orElseThrow().destroyForcibly();
+    trainer.destroyForcibly();
     assertThat(run()).isEqualTo("plain");
+    assertThat(trainings()).hasSize(1);
 
     ageFiles();
-    assertThat(run()).isEqualTo("cached");
+    assertThat(List.of(run(), run())).containsExactly("plain", "cached");
     assertThat(files()).hasSize(1);
   }
 }

@@ -43,9 +43,6 @@ class MigrationTest {
       ctl() { etcdctl --endpoints "$ENDPOINT" "$@"; }
       """;
 
-  /** Shared, so that the CLI creates its AOT cache only once. */
-  @TempDir static Path cache;
-
   @TempDir Path root;
   private final Map<String, String> environment = new HashMap<>();
   private final List<String> tlsFlags = new ArrayList<>();
@@ -79,8 +76,8 @@ class MigrationTest {
     builder.environment().putAll(environment);
     builder.environment().put("REPLISTORE", CLI.toString());
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-    builder.environment().put("XDG_CACHE_HOME", cache.toString());
-    builder.environment().put("JAVA_OPTS", "-XX:TieredStopAtLevel=1");
+    // Without an AOT cache, whose training would outlive the test.
+    builder.environment().put("JAVA_OPTS", "-XX:TieredStopAtLevel=1 -XX:AOTMode=auto");
     builder.environment().put("ENDPOINT", scheme + "://" + client);
     builder.environment().put("ETCDCTL_DIAL_TIMEOUT", "30s");
     builder.environment().put("ETCDCTL_COMMAND_TIMEOUT", "30s");

@@ -82,15 +82,22 @@ class ProgramIT {
   @Test
   @NeedsProcesses
   void start_secondServer_createsACacheThatAllRunsUse() throws Exception {
-    Result plain = run(program(BUILT, "--version"));
+    Path launcher = Files.createSymbolicLink(directory.resolve("store-server"), BUILT);
+    // At the lowest priority, the training would starve beside other tests.
+    Path nice = Files.writeString(directory.resolve("nice"), "#!/bin/sh\nshift 2; exec \"$@\"");
+    assertThat(nice.toFile().setExecutable(true)).isTrue();
+    Result plain = run(program(launcher, "--version"));
     for (int start = 0; start < 2; start++) {
       assertThat(caches()).isEmpty();
       // It fails on the flag, after the launcher has done its work.
-      assertThat(run(program(BUILT, "--no-such-flag")).output()).hasLineCount(1);
+      ProcessBuilder failing = program(launcher, "--no-such-flag");
+      failing.environment().put("PATH", directory + ":" + System.getenv("PATH"));
+      assertThat(run(failing).output()).hasLineCount(1);
+      Trainings.awaitEnd(launcher);
     }
     assertThat(caches()).hasSize(1);
 
-    ProcessBuilder verbose = program(BUILT);
+    ProcessBuilder verbose = program(launcher);
     verbose.environment().put("JAVA_OPTS", "-verbose:class");
     try (ServerProcess server = ServerProcess.start(verbose, directory, "http")) {
       assertThat(server.stop()).isZero();
@@ -98,7 +105,7 @@ class ProgramIT {
     }
 
     // The launcher does not know that this option makes the JVM reject the cache.
-    ProcessBuilder rejecting = program(BUILT, "--version");
+    ProcessBuilder rejecting = program(launcher, "--version");
     rejecting.environment().put("JAVA_OPTS", "-XX:-CompactStrings");
     assertThat(run(rejecting)).isEqualTo(plain);
   }
