@@ -49,7 +49,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -269,13 +268,8 @@ public final class ControlPlane implements ControlLoop.Round {
     if (sender.equals(context.members().isolation().prober())) {
       throw new UnavailableException("the probe has reached its own sender");
     }
-    OptionalInt before = peers.get(sender).incarnation();
     peers.onPolledBy(sender, header);
-    if (context.leadership().view().isLeading()
-        && header.incarnation() != 0
-        && !peers.get(sender).incarnation().equals(before)) {
-      loop.followUp(); // It may be waiting to be admitted.
-    }
+    membership.onPolledBy(new Incarnation(sender, header.incarnation()));
     MemberTable table = context.members().table();
     boolean isRemoved = table.removed().contains(sender);
     boolean isReplaced =

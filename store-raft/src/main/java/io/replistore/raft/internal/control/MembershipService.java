@@ -7,6 +7,7 @@ import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.core.internal.common.duty.DutyKind;
 import io.replistore.core.internal.engine.state.LocalState;
+import io.replistore.core.internal.store.members.Incarnation;
 import io.replistore.core.internal.store.members.MemberTable;
 import io.replistore.raft.internal.common.context.LeaderTracker;
 import io.replistore.raft.internal.common.context.MemberContext;
@@ -42,7 +43,9 @@ import io.replistore.raft.internal.io.rpc.PeerService.Sender;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -64,6 +67,9 @@ final class MembershipService {
   private final SettingsReporter reporter;
   private final MembershipController controller;
   private final AutopilotView autopilot;
+
+  /** The incarnations that have had their extra rounds. One that is not admitted keeps polling. */
+  private final Set<Incarnation> noticed = ConcurrentHashMap.newKeySet();
 
   MembershipService(
       MemberContext context,
@@ -147,7 +153,18 @@ final class MembershipService {
     driver.wake();
   }
 
+  /** A new incarnation may be waiting to be admitted. Any thread. */
+  void onPolledBy(Incarnation sender) {
+    if (context.leadership().view().isLeading()
+        && sender.number() != 0
+        && !sender.equals(context.members().incarnation(sender.id()))
+        && noticed.add(sender)) {
+      loop.followUp();
+    }
+  }
+
   void onLeadership(LeaderTracker.View view) {
+    noticed.clear();
     leader.wake();
     reporter.onLeadership(view);
   }
