@@ -311,14 +311,21 @@ public final class MembershipLeader {
     return new AddLearner(add.id(), add.address(), incarnation.orElse(Incarnation.FIRST));
   }
 
+  /** Drops the assumptions that are confirmed, corrected, or of an earlier term. */
+  public void dropSettledAssumptions() {
+    assumed
+        .entrySet()
+        .removeIf(one ->
+            one.getValue() != leadership.view().term()
+                || members.incarnation(one.getKey()).number() != Incarnation.FIRST
+                || prober.known().get(one.getKey()).incarnation().orElse(0) == Incarnation.FIRST);
+  }
+
   /**
    * Whether the table has a placeholder for the incarnation of {@code id}: this leader has added it
    * before it was running, and has never seen that incarnation. Any thread.
    */
   public boolean isAssumed(MemberId id) {
-    if (prober.known().get(id).incarnation().equals(OptionalInt.of(Incarnation.FIRST))) {
-      assumed.remove(id);
-    }
     return Objects.equals(assumed.get(id), leadership.view().term())
         && members
             .table()

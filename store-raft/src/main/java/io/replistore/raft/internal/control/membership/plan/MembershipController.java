@@ -149,6 +149,7 @@ public final class MembershipController {
       loggedReason = "";
     }
     observer.onRound();
+    leader.dropSettledAssumptions();
     PeerTable peers = known.table();
     ConfiguredPeers.Growth growth = configured.growth();
     searchForCandidates(peers, growth);
