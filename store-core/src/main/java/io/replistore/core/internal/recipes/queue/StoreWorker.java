@@ -21,6 +21,7 @@ import io.replistore.core.internal.recipes.runtime.OpenWork;
 import io.replistore.core.internal.recipes.runtime.RequestFailures;
 import io.replistore.core.internal.recipes.runtime.RequestTimeouts;
 import io.replistore.core.internal.recipes.session.BoundSession;
+import io.replistore.core.time.Ticker;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
@@ -40,8 +41,8 @@ import org.jspecify.annotations.Nullable;
  * may block for longer, and in greater numbers, than the store's listener pools allow.
  *
  * <p>Slots start on demand. One of them waits for the next item, and starts another before it
- * claims that item, so a burst is claimed concurrently. Any other slot ends when it finds no item,
- * and leaves its thread to the pool.
+ * claims that item, so a burst is claimed concurrently. Any other slot ends when it has found no
+ * item for {@link #LINGER}, and leaves its thread to the pool.
  */
 final class StoreWorker implements QueueWorker, OpenWork.Work {
   private static final Log log = Slf4jLog.of(StoreWorker.class);
@@ -50,6 +51,12 @@ final class StoreWorker implements QueueWorker, OpenWork.Work {
 
   /** After a failure, a slot waits only this long for an item, to report that it works again. */
   private static final Duration RECHECK = Duration.ofSeconds(1);
+
+  /**
+   * Slots that are already waiting claim a batch of new items at once, so their claims share a log
+   * entry. Slots that must start first do so one after the other.
+   */
+  private static final Duration LINGER = Duration.ofSeconds(1);
 
   private final QueueStorage storage;
   private final QueueHandler handler;
@@ -200,6 +207,9 @@ final class StoreWorker implements QueueWorker, OpenWork.Work {
     /** Whether it waits even beside another slot: for its probe, or to report that it works. */
     private boolean mustWait;
 
+    /** Until when its current wait continues beside another slot. */
+    private Deadline linger = Deadline.after(LINGER, storage.ticker());
+
     /** Whether it has found no item while another slot waits. */
     private boolean isSurplus;
 
@@ -281,10 +291,15 @@ final class StoreWorker implements QueueWorker, OpenWork.Work {
               pace, takesShare, followsFailedRetry, pause, place.prefix(), options.itemTimeout());
       mustWait = isProbe || hasFailed;
       isSurplus = false;
+      Waiter waiter = new Waiter(deadline, storage, worker);
+      // Not the waiter's deadline, at which it would take an item that is held back for a peer.
+      linger = Deadline.after(LINGER, storage.ticker());
+      Ticker.Timer timer = linger.whenOver(waiter.changed::release);
       StoreClaim next;
       try {
-        next = consumer.takeFor(this, new Waiter(deadline, storage, worker), current, previous);
+        next = consumer.takeFor(this, waiter, current, previous);
       } finally {
+        timer.cancel();
         waiting.compareAndSet(this, null);
       }
       if (hasFailed) {
@@ -299,7 +314,8 @@ final class StoreWorker implements QueueWorker, OpenWork.Work {
 
     @Override
     public boolean mayWait() {
-      isSurplus = !waiting.compareAndSet(null, this) && !equals(waiting.get()) && !mustWait;
+      boolean isNext = waiting.compareAndSet(null, this) || equals(waiting.get());
+      isSurplus = !isNext && !mustWait && linger.isOver();
       return !isSurplus;
     }
 

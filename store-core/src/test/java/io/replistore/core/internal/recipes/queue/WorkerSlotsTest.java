@@ -32,9 +32,16 @@ class WorkerSlotsTest extends WorkerFixture {
     eventually(() -> begun.size() == CONCURRENCY);
     assertThat(slots()).isEqualTo(CONCURRENCY);
     permits.release(CONCURRENCY + 3);
-    eventually(() -> queue.size() == 0 && slots() == 1);
+    eventually(() -> queue.size() == 0 && waitingSlots() == CONCURRENCY);
+    advanceUntil(() -> slots() == 1);
     worker.close();
     assertNoLeaks();
+  }
+
+  private static long waitingSlots() {
+    return Thread.getAllStackTraces().values().stream()
+        .filter(WorkerFixture::waitsForAnItem)
+        .count();
   }
 
   /** Each pair arrives while the slots of the previous one are ending. */
@@ -44,6 +51,7 @@ class WorkerSlotsTest extends WorkerFixture {
     start(1, o -> o.concurrency(2), claim -> pair.await());
 
     for (int i = 0; i < 300; i++) {
+      clock.advance(SECOND);
       add("a", "b");
       pair.await(30, TimeUnit.SECONDS);
     }
