@@ -117,6 +117,8 @@ class CorruptionCheckTest {
     cluster = new TcpCluster(root, 3, o -> o.corruptionCheckInterval(interval));
     cluster.bootstrap(List.of("a", "b"));
     cluster.any().kv().put("price", "1000");
+    // The first put can precede the leader's entry with the format.
+    await().until(() -> cluster.hasClusterId("b"));
     cluster.get("b").kv().get("price");
     cluster.stop("b");
     assertThat(StoredCopy.in(cluster.directory("b")).version()).isEqualTo(ClusterVersion.CURRENT);
