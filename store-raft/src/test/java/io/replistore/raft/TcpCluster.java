@@ -124,11 +124,6 @@ final class TcpCluster implements AutoCloseable {
     return open.get(member).store();
   }
 
-  /** Whether {@code member} has applied the entry that assigns the cluster ID and the format. */
-  boolean hasClusterId(String member) {
-    return open.get(member).clusterId().isPresent();
-  }
-
   ReplicatedStore any() {
     return all().get(0);
   }

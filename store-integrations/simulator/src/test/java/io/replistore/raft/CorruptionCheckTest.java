@@ -24,6 +24,7 @@ import io.replistore.core.internal.store.storage.rocksdb.RocksDbStorage;
 import io.replistore.raft.upgrade.StoredCopy;
 import io.replistore.simulator.Simulated;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -117,8 +118,8 @@ class CorruptionCheckTest {
     cluster = new TcpCluster(root, 3, o -> o.corruptionCheckInterval(interval));
     cluster.bootstrap(List.of("a", "b"));
     cluster.any().kv().put("price", "1000");
-    // The first put can precede the leader's entry with the format.
-    await().until(() -> cluster.hasClusterId("b"));
+    // The first put can precede the entry that stores the cluster ID and the format.
+    await().until(() -> hasStoredClusterId(cluster.get("b")));
     cluster.get("b").kv().get("price");
     cluster.stop("b");
     assertThat(StoredCopy.in(cluster.directory("b")).version()).isEqualTo(ClusterVersion.CURRENT);
@@ -126,6 +127,11 @@ class CorruptionCheckTest {
     cluster.start("b");
 
     await().until(() -> cluster.get("a").status().alarms().contains(Alarm.CORRUPT));
+  }
+
+  private static boolean hasStoredClusterId(ReplicatedStore member) {
+    var backup = member.maintenance().backup(OutputStream.nullOutputStream(), o -> o);
+    return backup.summary().header().clusterId().isPresent();
   }
 
   @Test
