@@ -189,7 +189,7 @@ final class QueueState {
             : isOver || mustReturn.getAsBoolean()) {
           break;
         } else if (!needsListing) {
-          sleep(waiter.changed);
+          sleep(waiter.changed, waiter.linger);
         }
       }
       return Optional.empty();
@@ -239,7 +239,7 @@ final class QueueState {
     observers.add(changed);
     try {
       while (!hasReached(revision) && !deadline.isOver()) {
-        sleep(changed);
+        sleep(changed, null);
         first(checkCall, false); // lists the queue if its watcher has ended
       }
       return hasReached(revision);
@@ -269,9 +269,13 @@ final class QueueState {
     return isFollowing && !index.revision().isBefore(revision);
   }
 
-  private static void sleep(Semaphore changed) {
+  private static void sleep(Semaphore changed, @Nullable Deadline inRealTime) {
     try {
-      changed.acquire();
+      if (inRealTime == null) {
+        changed.acquire();
+      } else {
+        changed.tryAcquire(inRealTime.leftNanos(), TimeUnit.NANOSECONDS);
+      }
       changed.drainPermits();
     } catch (InterruptedException e) {
       throw BlockingWaits.interrupted(e);

@@ -78,7 +78,7 @@ final class StoreConsumer implements QueueConsumer {
   /** The thread of a worker that takes an item. Neither method may block. */
   interface Taker {
     /** Whether it waits, now that no item is available. */
-    boolean mayWait();
+    boolean mayWait(Waiter waiter);
 
     /** An item has been reserved for it, and its claim follows. */
     void onAssigned();
@@ -95,7 +95,7 @@ final class StoreConsumer implements QueueConsumer {
     RequestTimeouts timing = RequestTimeouts.DEFAULT;
     Caller caller = new Caller(session, timing, /* isWorker= */ true, previous);
     BooleanSupplier mustReturn =
-        () -> (previous != null && previous.isFinished()) || !taker.mayWait();
+        () -> (previous != null && previous.isFinished()) || !taker.mayWait(waiter);
     StoreClaim claim = null;
     while (claim == null) {
       Optional<Item> item =

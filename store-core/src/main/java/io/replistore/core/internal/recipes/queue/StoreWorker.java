@@ -21,7 +21,6 @@ import io.replistore.core.internal.recipes.runtime.OpenWork;
 import io.replistore.core.internal.recipes.runtime.RequestFailures;
 import io.replistore.core.internal.recipes.runtime.RequestTimeouts;
 import io.replistore.core.internal.recipes.session.BoundSession;
-import io.replistore.core.time.Ticker;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
@@ -207,9 +206,6 @@ final class StoreWorker implements QueueWorker, OpenWork.Work {
     /** Whether it waits even beside another slot: for its probe, or to report that it works. */
     private boolean mustWait;
 
-    /** Until when its current wait continues beside another slot. */
-    private Deadline linger = Deadline.after(LINGER, storage.ticker());
-
     /** Whether it has found no item while another slot waits. */
     private boolean isSurplus;
 
@@ -291,15 +287,10 @@ final class StoreWorker implements QueueWorker, OpenWork.Work {
               pace, takesShare, followsFailedRetry, pause, place.prefix(), options.itemTimeout());
       mustWait = isProbe || hasFailed;
       isSurplus = false;
-      Waiter waiter = new Waiter(deadline, storage, worker);
-      // Not the waiter's deadline, at which it would take an item that is held back for a peer.
-      linger = Deadline.after(LINGER, storage.ticker());
-      Ticker.Timer timer = linger.whenOver(waiter.changed::release);
       StoreClaim next;
       try {
-        next = consumer.takeFor(this, waiter, current, previous);
+        next = consumer.takeFor(this, new Waiter(deadline, storage, worker), current, previous);
       } finally {
-        timer.cancel();
         waiting.compareAndSet(this, null);
       }
       if (hasFailed) {
@@ -313,9 +304,15 @@ final class StoreWorker implements QueueWorker, OpenWork.Work {
     }
 
     @Override
-    public boolean mayWait() {
-      boolean isNext = waiting.compareAndSet(null, this) || equals(waiting.get());
-      isSurplus = !isNext && !mustWait && linger.isOver();
+    public boolean mayWait(Waiter waiter) {
+      if (waiting.compareAndSet(null, this) || equals(waiting.get()) || mustWait) {
+        waiter.linger = null;
+        return true;
+      }
+      if (waiter.linger == null) {
+        waiter.linger = Deadline.inRealTime(LINGER);
+      }
+      isSurplus = waiter.linger.isOver();
       return !isSurplus;
     }
 

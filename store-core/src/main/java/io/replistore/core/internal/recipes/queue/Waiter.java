@@ -20,6 +20,12 @@ final class Waiter {
   /** The place of a plain consumer, which its claim deletes. */
   @Nullable String place;
 
+  /**
+   * When the thread of a spare slot wakes up to end. Only that thread uses it. It is in real time,
+   * so that advancing a manual clock does not wake a thread that then races with the clock.
+   */
+  @Nullable Deadline linger;
+
   /** Reserved for it, but not picked up yet. */
   @Nullable Item assigned;
 
