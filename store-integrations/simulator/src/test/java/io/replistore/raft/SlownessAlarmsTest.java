@@ -81,8 +81,14 @@ class SlownessAlarmsTest {
   void lossyLeader_raisesTheAlarm_andTransfersLeadership() {
     losePackets(leader);
 
-    assertThat(within(300, () -> has(leader, Alarm.SLOW_NETWORK))).isTrue();
-    assertThat(within(60, () -> cluster.leader() != leader)).isTrue();
+    // One failed poll can raise the alarm briefly, long before both connections count as slow.
+    int alarmedSeconds = 0;
+    for (int i = 0; i < 300 && (alarmedSeconds == 0 || cluster.leader() == leader); i++) {
+      simulation.sleep(Duration.ofSeconds(1));
+      alarmedSeconds += has(leader, Alarm.SLOW_NETWORK) ? 1 : 0;
+    }
+    assertThat(cluster.leader()).isNotSameAs(leader);
+    assertThat(alarmedSeconds).isBetween(1, 60);
 
     simulation.network().heal();
     assertThat(within(70, () -> !anyHasSlowNetwork())).isTrue();
