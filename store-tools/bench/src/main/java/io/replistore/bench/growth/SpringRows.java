@@ -33,11 +33,11 @@ final class SpringRows {
   record Tenant(String plan, List<String> hosts) {}
 
   static void properties(Site s) {
-    declare(s, "texts", "plan");
-    declare(s, "lists", "hosts/0");
+    declare(s, "texts", "plan", "");
+    declare(s, "lists", "hosts/0", "Spring Boot's binder searches all names for each list");
   }
 
-  private static void declare(Site s, String kind, String field) {
+  private static void declare(Site s, String kind, String field, String bindingExcuse) {
     ConfigurableApplicationContext context =
         s.closing(
             SpringApplication.run(
@@ -72,8 +72,9 @@ final class SpringRows {
           live.await(store.kv().put("/app/shop/rate", rate).revision()).get();
           return one(rate.equals(context.getEnvironment().getProperty("shop.rate")));
         });
-    s.row(
+    s.growing(
         "change a live view of " + kind,
+        bindingExcuse,
         () ->
             expect(
                 s.size,
