@@ -113,7 +113,7 @@ public final class OperatorEvents {
   private void checkLeader(ClusterHealth health, Optional<String> reason, Duration timeout) {
     if (health.leader().isPresent()) {
       long newTerm = health.term().value();
-      if (isLossLogged) {
+      if (isLossLogged && leader.isPresent()) { // A first leader is no recovery.
         log.info(
             "quorum regained store={} member={} leader={} term={} seconds={}",
             store,

@@ -1,16 +1,13 @@
 package io.replistore.raft.internal.data.snapshot;
 
-import io.replistore.api.cluster.StoreMetrics;
+import io.replistore.api.cluster.StoreMetrics.Snapshots;
 import io.replistore.raft.shaded.alipay.sofa.jraft.Status;
 import io.replistore.raft.shaded.alipay.sofa.jraft.error.RaftError;
-import java.util.concurrent.atomic.AtomicLong;
 
 /** Tracks and counts a member's snapshots. Any thread. */
 public class SnapshotCounts {
-  private final AtomicLong made = new AtomicLong();
-  private final AtomicLong failed = new AtomicLong();
-  private final AtomicLong installed = new AtomicLong();
-  private final AtomicLong lastIndex;
+  /** One value, so that no reader sees a snapshot without its index. */
+  private volatile Snapshots counts;
 
   /** The last index of the snapshot that is being saved. */
   private volatile long savingIndex;
@@ -19,7 +16,7 @@ public class SnapshotCounts {
   private volatile boolean started;
 
   public SnapshotCounts(long lastIndex) {
-    this.lastIndex = new AtomicLong(lastIndex);
+    counts = new Snapshots(0, 0, 0, lastIndex);
   }
 
   /** The steps of saving and installing a snapshot, for tests that interrupt them. */
@@ -65,11 +62,10 @@ public class SnapshotCounts {
   /** Saving a snapshot has ended with {@code status}. */
   void onSaved(Status status) {
     long index = savingIndex;
-    if (status.isOk() && index > lastIndex.get()) {
-      made.incrementAndGet();
-      lastIndex.accumulateAndGet(index, Math::max);
+    if (status.isOk() && index > read().lastIndex()) {
+      add(1, 0, 0, index);
     } else if (isFailure(status)) {
-      failed.incrementAndGet();
+      add(0, 1, 0, 0);
     }
   }
 
@@ -87,12 +83,20 @@ public class SnapshotCounts {
 
   void onLoaded(long index) {
     if (started) {
-      installed.incrementAndGet();
-      lastIndex.accumulateAndGet(index, Math::max);
+      add(0, 0, 1, index);
     }
   }
 
-  public StoreMetrics.Snapshots read() {
-    return new StoreMetrics.Snapshots(made.get(), failed.get(), installed.get(), lastIndex.get());
+  private synchronized void add(int made, int failed, int installed, long index) {
+    counts =
+        new Snapshots(
+            counts.made() + made,
+            counts.failed() + failed,
+            counts.installed() + installed,
+            Math.max(counts.lastIndex(), index));
+  }
+
+  public Snapshots read() {
+    return counts;
   }
 }

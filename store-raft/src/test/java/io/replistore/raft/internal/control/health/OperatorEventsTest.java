@@ -118,6 +118,16 @@ class OperatorEventsTest {
         .containsExactly("INFO quorum regained store=s member=a leader=b term=4 seconds=3605");
   }
 
+  @Test
+  void check_firstLeaderAfterAWarning_logsAnElection() {
+    leader = Optional.empty();
+    absence = new LeaderAbsence.NoQuorum(Set.of(OTHER), 2);
+    assertThat(checkAfter(OperatorEvents.TIMEOUT)).singleElement().asString().startsWith("WARN");
+
+    leader = Optional.of(OTHER);
+    assertThat(check()).containsExactly("INFO leader elected store=s member=a leader=b term=1");
+  }
+
   /** The unreachable members were restarted with empty directories. */
   @Test
   void check_membersRespondWithoutData_reportsWhyThereIsNoLeader() {
