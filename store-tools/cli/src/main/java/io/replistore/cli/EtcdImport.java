@@ -126,7 +126,7 @@ final class EtcdImport {
     for (String bucket : database.buckets()) {
       if (!EtcdSchema.DATA_BUCKETS.contains(bucket)
           && !EtcdSchema.CLUSTER_BUCKETS.contains(bucket)) {
-        reject("bucket " + bucket + " is not part of etcd 3.4 to 3.7");
+        reject("bucket " + bucket + " is not part of etcd 3.4 to 3.8");
       }
     }
   }
@@ -157,9 +157,9 @@ final class EtcdImport {
       compacted = Math.max(compacted, EtcdSchema.mainOf(database.read(value)));
     } else if (key.equals(EtcdSchema.STORAGE_VERSION)) {
       Bytes version = database.read(value);
-      if (!version.utf8().matches("3\\.[4-7]\\..*")) {
+      if (!version.utf8().matches("3\\.[4-8]\\..*")) {
         throw new InvalidBackupException(
-            name, Problem.NEWER, "it is from etcd " + version + "; etcd 3.4 to 3.7 are supported");
+            name, Problem.NEWER, "it is from etcd " + version + "; etcd 3.4 to 3.8 are supported");
       }
     }
   }

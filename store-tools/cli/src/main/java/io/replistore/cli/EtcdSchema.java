@@ -8,7 +8,7 @@ import io.replistore.core.internal.store.backup.format.KeyVersion;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** The buckets in the database of etcd 3.4 to 3.7, and the encoding of versions and leases. */
+/** The buckets in the database of etcd 3.4 to 3.8, and the encoding of versions and leases. */
 final class EtcdSchema {
   static final String KEYS = "key";
   static final String LEASES = "lease";

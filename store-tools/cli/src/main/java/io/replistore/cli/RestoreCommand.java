@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
           + " members. If it fails, run it again: a partially restored directory is never opened.",
       "Leases restart with their full TTL. Locks, claims and service registrations are dropped."
           + " Ephemeral keys are kept.",
-      "Also restores a snapshot of etcd 3.4 to 3.7, with all leases, users and roles. It may be compressed with gzip or zip."
+      "Also restores a snapshot of etcd 3.4 to 3.8, with all leases, users and roles. It may be compressed with gzip or zip."
     })
 @SuppressWarnings("NullAway.Init") // picocli injects the annotated fields.
 final class RestoreCommand implements Callable<Integer> {

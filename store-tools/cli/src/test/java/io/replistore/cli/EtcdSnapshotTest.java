@@ -251,12 +251,12 @@ class EtcdSnapshotTest {
   }
 
   @Test
-  void storageVersion_isAcceptedUpTo37() throws IOException {
+  void storageVersion_isAcceptedUpTo38() throws IOException {
     Bytes key = EtcdSchema.STORAGE_VERSION;
-    Path known = snapshot(List.of(), Map.of("meta", Map.of(key, Bytes.utf8("3.7.0"))));
+    Path known = snapshot(List.of(), Map.of("meta", Map.of(key, Bytes.utf8("3.8.0"))));
     assertThat(EtcdImport.verify(known).revision()).isEqualTo(1);
     assertInvalid(
-        snapshot(List.of(), Map.of("meta", Map.of(key, Bytes.utf8("3.8.0")))), Problem.NEWER);
+        snapshot(List.of(), Map.of("meta", Map.of(key, Bytes.utf8("3.9.0")))), Problem.NEWER);
   }
 
   private Path snapshotWithEmptyRecord(long compacted) throws IOException {
