@@ -194,11 +194,21 @@ class AuthRulesTest {
       CompactionRequest compaction = CompactionRequest.newBuilder().setRevision(1).build();
       assertDenied(() -> user.kv().compact(compaction));
       root.kv().compact(compaction);
+    }
+  }
+
+  @Test
+  void authStatus_needsNoLogin_butRejectsAnInvalidToken() {
+    try (Served served = AuthTest.open()) {
+      Login.enable(served.channel());
       AuthStatusRequest status = AuthStatusRequest.getDefaultInstance();
-      assertDenied(() -> user.auth().authStatus(status));
+      Login user = Login.of(served.channel(), "u", "p");
+      assertThat(user.auth().authStatus(status).getEnabled()).isTrue();
+      assertThat(Login.anonymous(served.channel()).auth().authStatus(status).getEnabled()).isTrue();
       assertRejected(
-          () -> Login.anonymous(served.channel()).auth().authStatus(status),
-          "INVALID_ARGUMENT: etcdserver: user name is empty");
+          () ->
+              new Login(Login.withToken(served.channel(), "a.b"), "a.b").auth().authStatus(status),
+          "UNAUTHENTICATED: etcdserver: invalid auth token");
     }
   }
 

@@ -68,7 +68,7 @@ class ClientExpectationsTest {
       DowngradeRequest cancel =
           DowngradeRequest.newBuilder().setAction(DowngradeAction.CANCEL).build();
       assertThat(MaintenanceGrpc.newBlockingStub(served.channel()).downgrade(cancel).getVersion())
-          .isEqualTo("3.6");
+          .isEqualTo("3.7");
     }
   }
 

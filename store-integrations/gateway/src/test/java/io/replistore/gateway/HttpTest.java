@@ -196,7 +196,7 @@ class HttpTest {
   void pages_healthVersionAndMetrics() throws Exception {
     try (Served served = Served.open()) {
       assertThat(served.get("/health").body()).isEqualTo("{\"health\":\"true\",\"reason\":\"\"}");
-      assertThat(served.get("/version").body()).contains("\"etcdserver\":\"3.6.0\"");
+      assertThat(served.get("/version").body()).contains("\"etcdserver\":\"3.7.0\"");
       assertThat(served.get("/readyz").body()).isEqualTo("ok\n");
       assertThat(served.get("/readyz?verbose").body()).contains("[+]linearizable_read ok\n");
       assertThat(served.get("/readyz?verbose&exclude=linearizable_read").body())

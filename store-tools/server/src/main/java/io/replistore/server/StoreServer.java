@@ -75,7 +75,7 @@ final class StoreServer implements AutoCloseable {
         if (!usesTls) {
           WarmUp.make(gateway);
         }
-        log.info("enabled capabilities for version 3.6");
+        log.info("enabled capabilities for version 3.7");
         log.info("published local member to cluster");
         log.info("ready to serve client requests");
         return true;

@@ -131,7 +131,7 @@ class ProgramIT {
     program.environment().put("JAVA_OPTS", "-XX:MaxInlineLevel=9  -XX:+PrintCommandLineFlags");
 
     assertThat(run(program).output())
-        .contains("-XX:FreqInlineSize=", "-XX:MaxInlineLevel=9", "etcd Version: 3.6");
+        .contains("-XX:FreqInlineSize=", "-XX:MaxInlineLevel=9", "etcd Version: 3.7");
   }
 
   @Test
@@ -139,7 +139,7 @@ class ProgramIT {
     ProcessBuilder program = program(BUILT, "--version");
     program.environment().put("PATH", program.environment().remove("JAVA_HOME") + "/bin");
 
-    assertThat(run(program).output()).contains("etcd Version: 3.6");
+    assertThat(run(program).output()).contains("etcd Version: 3.7");
   }
 
   @Test

@@ -188,6 +188,8 @@ public final class Permissions {
   }
 
   private static void forUsers() {
+    // As in etcd 3.7, a client can ask whether it has to log in.
+    rule(AuthStatusRequest.class, (rules, request) -> {});
     rule(MemberListRequest.class, (rules, request) -> rules.access.requireUser());
     rule(StatusRequest.class, (rules, request) -> rules.access.requireUser());
     rule(

@@ -164,7 +164,7 @@ class CtlOperatorTest {
         EtcdGateway leader = gateway(cluster.leader().store());
         EtcdGateway follower = gateway(cluster.followers().get(0).store())) {
       String id = status(follower).get(1);
-      assertThat(status(follower)).hasSize(10).startsWith(address(follower), id, "3.6.0");
+      assertThat(status(follower)).hasSize(10).startsWith(address(follower), id, "3.7.0");
       assertThat(status(follower).subList(4, 6)).containsExactly("false", "false");
 
       assertThat(run(leader, 0, "move-leader", id))
