@@ -123,6 +123,11 @@ public final class Access {
     return isRoot || writable.contains(range);
   }
 
+  /** All keys that the client may read, as ordered ranges that do not overlap. */
+  public List<KeyRange> readable() {
+    return isRoot ? List.of(KeyRange.all()) : readable.all();
+  }
+
   /** All keys that the client may not read. */
   public List<KeyRange> unreadable() {
     return readable.others();

@@ -61,6 +61,11 @@ final class PermittedRanges {
     others.add(KeyRange.atLeast(from));
   }
 
+  /** The ranges of this set, in order. */
+  List<KeyRange> all() {
+    return List.copyOf(byStart.values());
+  }
+
   /** The complement of this set. */
   List<KeyRange> others() {
     return others;

@@ -37,13 +37,14 @@ public final class KeyTree {
    * Reads from this member alone, so it needs no leader.
    *
    * @param prefix the keys in {@code range} begin with it
+   * @param readable ordered ranges; other keys are not read, and make no folder
    */
-  public static Page read(KeyValueStore store, Bytes prefix, KeyRange range) {
+  public static Page read(
+      KeyValueStore store, Bytes prefix, KeyRange range, List<KeyRange> readable) {
     List<Bytes> nodes = new ArrayList<>();
     KeyRange rest = range;
     while (nodes.size() < NODES_MAX) {
-      List<KeyValue> read =
-          store.stream(rest, o -> o.serializable().keysOnly().limit(KEYS_PER_PAGE)).toList();
+      List<KeyValue> read = firstKeys(store, rest, readable);
       for (KeyValue entry : read) {
         Bytes node = node(entry.key(), prefix.length());
         if (nodes.isEmpty() || !nodes.getLast().equals(node)) {
@@ -59,6 +60,28 @@ public final class KeyTree {
       }
     }
     return new Page(nodes, rest.start());
+  }
+
+  private static List<KeyValue> firstKeys(
+      KeyValueStore store, KeyRange range, List<KeyRange> readable) {
+    List<KeyValue> keys = new ArrayList<>();
+    for (KeyRange part : readable) {
+      int missing = KEYS_PER_PAGE - keys.size();
+      if (missing > 0 && part.intersects(range)) {
+        keys.addAll(
+            store.stream(overlap(part, range), o -> o.serializable().keysOnly().limit(missing))
+                .toList());
+      }
+    }
+    return keys;
+  }
+
+  /** The keys that two intersecting ranges have in common. */
+  private static KeyRange overlap(KeyRange one, KeyRange other) {
+    Bytes start = other.contains(one.start()) ? one.start() : other.start();
+    Bytes ownEnd = one.endExclusive();
+    Bytes end = ownEnd != null && other.contains(ownEnd) ? ownEnd : other.endExclusive();
+    return end == null ? KeyRange.atLeast(start) : KeyRange.closedOpen(start, end);
   }
 
   /** The key, or the folder below the prefix that holds it. A name has at least one byte. */

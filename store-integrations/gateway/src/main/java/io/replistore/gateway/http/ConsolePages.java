@@ -4,6 +4,7 @@ import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.gateway.console.ClusterOverview;
 import io.replistore.gateway.console.KeyTree;
+import io.replistore.gateway.service.AdminAccess;
 import io.replistore.gateway.service.CallLimiter;
 import io.replistore.gateway.service.Caller;
 import io.replistore.gateway.shaded.etcd.KvPb.RangeRequest;
@@ -11,9 +12,9 @@ import io.replistore.gateway.shaded.etcd.MaintenancePb.StatusRequest;
 import io.replistore.gateway.shaded.google.gson.Gson;
 import io.replistore.gateway.shaded.google.gson.GsonBuilder;
 import io.replistore.gateway.shaded.google.protobuf.ByteString;
-import io.replistore.gateway.shaded.google.protobuf.Message;
 import io.replistore.gateway.shaded.grpc.Status;
 import io.replistore.gateway.translate.ErrorMapping;
+import io.replistore.gateway.translate.EtcdStatus;
 import io.replistore.gateway.translate.Outcomes;
 import io.replistore.gateway.translate.Reads;
 import io.replistore.gateway.translate.Wire;
@@ -22,7 +23,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +38,7 @@ public final class ConsolePages {
   private final CallLimiter limiter;
   private final Function<Caller, ClusterOverview> state;
   private final Executor blocking;
+  private final AdminAccess access;
   private final AdminPages admin;
 
   /**
@@ -46,16 +47,19 @@ public final class ConsolePages {
    * @param limiter rejects unauthorized clients
    * @param state returns the cluster status; may query other members
    * @param blocking runs blocking tasks
+   * @param access reads with the permissions of a client
    * @param admin serves the views and operations of recipes
    */
   public ConsolePages(
       CallLimiter limiter,
       Function<Caller, ClusterOverview> state,
       Executor blocking,
+      AdminAccess access,
       AdminPages admin) {
     this.limiter = limiter;
     this.state = state;
     this.blocking = blocking;
+    this.access = access;
     this.admin = admin;
   }
 
@@ -72,8 +76,7 @@ public final class ConsolePages {
     }
     String name = exchange.path().substring(FOLDER.length());
     switch (name) {
-      case "state" ->
-          respond(exchange, caller, StatusRequest.getDefaultInstance(), () -> state.apply(caller));
+      case "state" -> state(exchange, caller);
       case "keys" -> keys(exchange, caller);
       default -> {
         if (!admin.handle(exchange, caller, name)) {
@@ -83,7 +86,16 @@ public final class ConsolePages {
     }
   }
 
-  /** The keys and folders below {@code prefix}, beginning with {@code from}. */
+  private void state(Exchange exchange, Caller caller) {
+    respond(
+        exchange,
+        limiter.respondLike(
+            StatusRequest.getDefaultInstance(),
+            caller,
+            () -> CompletableFuture.supplyAsync(() -> GSON.toJson(state.apply(caller)), blocking)));
+  }
+
+  /** The readable keys and folders below {@code prefix}, beginning with {@code from}. */
   private void keys(Exchange exchange, Caller caller) {
     ConsoleQuery query = new ConsoleQuery(exchange);
     Bytes prefix = query.bytes("prefix");
@@ -100,14 +112,19 @@ public final class ConsolePages {
         RangeRequest.newBuilder()
             .setKey(start.isEmpty() ? NO_BOUND : Wire.bytes(start))
             .setRangeEnd(end == null ? NO_BOUND : Wire.bytes(end))
-            .setSerializable(true)
-            .setKeysOnly(true)
             .build();
     respond(
         exchange,
-        caller,
-        request,
-        () -> KeyPage.of(KeyTree.read(caller.store().kv(), prefix, Reads.range(request))));
+        access.keys(
+            caller,
+            readable -> {
+              if (readable.stream().noneMatch(below::intersects)) {
+                throw EtcdStatus.NOT_PERMITTED.exception();
+              }
+              return GSON.toJson(
+                  KeyPage.of(
+                      KeyTree.read(caller.store().kv(), prefix, Reads.range(request), readable)));
+            }));
   }
 
   private record KeyPage(List<String> nodes, @Nullable String next) {
@@ -122,13 +139,7 @@ public final class ConsolePages {
     }
   }
 
-  /** Responds with the result of {@code read}, if the client is authorized for {@code request}. */
-  private void respond(Exchange exchange, Caller caller, Message request, Supplier<?> read) {
-    CompletableFuture<String> response =
-        limiter.respondLike(
-            request,
-            caller,
-            () -> CompletableFuture.supplyAsync(() -> GSON.toJson(read.get()), blocking));
+  private static void respond(Exchange exchange, CompletableFuture<String> response) {
     Outcomes.of(
         response,
         (text, failure) -> {

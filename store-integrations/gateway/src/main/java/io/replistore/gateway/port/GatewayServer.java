@@ -208,14 +208,13 @@ public final class GatewayServer implements AutoCloseable {
             .timer()
             .scheduleWithFixedDelay(
                 () -> metrics.sample(store), millis, millis, TimeUnit.MILLISECONDS);
+    AdminAccess access = new AdminAccess(core.limiter, core.threads.blocking());
     return new ConsolePages(
         core.limiter,
         caller -> ClusterOverview.of(caller.store(), metrics, context.lastSnapshot().get()),
         core.threads.blocking(),
-        new AdminPages(
-            new AdminAccess(core.limiter, core.threads.blocking()),
-            config.hasConsoleOperations(),
-            config.hasConsoleConfigChanges()));
+        access,
+        new AdminPages(access, config.hasConsoleOperations(), config.hasConsoleConfigChanges()));
   }
 
   Authenticator authenticator() {

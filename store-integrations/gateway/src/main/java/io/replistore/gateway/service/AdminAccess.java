@@ -10,11 +10,12 @@ import io.replistore.gateway.auth.Users;
 import io.replistore.gateway.shaded.etcd.MaintenancePb.StatusRequest;
 import io.replistore.gateway.shaded.grpc.Status;
 import io.replistore.gateway.translate.ReservedKeys;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 
-/** Runs calls of {@link Admin} in a client's view of the store, and with its permissions. */
+/** Runs the console's calls in a client's view of the store, and with its permissions. */
 public final class AdminAccess {
   private final CallLimiter limiter;
   private final Executor blocking;
@@ -24,11 +25,20 @@ public final class AdminAccess {
     this.blocking = blocking;
   }
 
-  /** Reads local data, authorized by users that are at least as new as that data. */
+  /** Runs a view of {@link Admin} on local data. */
   public <T> CompletableFuture<T> view(Caller caller, Bytes namespace, Function<Admin, T> view) {
+    return read(caller, user -> view.apply(admin(user, namespace)));
+  }
+
+  /** Runs {@code read} on local data. It must keep to the ordered ranges that it gets. */
+  public <T> CompletableFuture<T> keys(Caller caller, Function<List<KeyRange>, T> read) {
+    return read(caller, user -> read.apply(user.permit().access().readable()));
+  }
+
+  /** Reads local data, authorized by users that are at least as new as that data. */
+  private <T> CompletableFuture<T> read(Caller caller, Function<Caller, T> read) {
     return asUser(
-        caller,
-        user -> user.permit().confirm().thenCompose(granted -> read(user, namespace, view)));
+        caller, user -> user.permit().confirm().thenCompose(granted -> confirmed(user, read)));
   }
 
   /**
@@ -42,7 +52,8 @@ public final class AdminAccess {
         user ->
             user.permit()
                 .refresh(user.timeout())
-                .thenCompose(granted -> run(user, namespace, operation)));
+                .thenCompose(granted ->
+                    GatewayContext.on(blocking, () -> operation.apply(admin(user, namespace)))));
   }
 
   /** Admits every user, like a status request: only {@link Admin} knows which keys a call needs. */
@@ -51,11 +62,11 @@ public final class AdminAccess {
     return limiter.respondLike(StatusRequest.getDefaultInstance(), caller, action, failure -> {});
   }
 
-  private <T> CompletableFuture<T> read(Caller user, Bytes namespace, Function<Admin, T> view) {
+  private <T> CompletableFuture<T> confirmed(Caller user, Function<Caller, T> read) {
     Permit permit = user.permit();
     Users before = permit.users();
     return permit
-        .after(run(user, namespace, view))
+        .after(GatewayContext.on(blocking, () -> read.apply(user)))
         .thenApply(result -> {
           if (!permit.users().isSameAs(before)) {
             throw Status.UNAVAILABLE
@@ -66,15 +77,14 @@ public final class AdminAccess {
         });
   }
 
-  private <T> CompletableFuture<T> run(Caller user, Bytes namespace, Function<Admin, T> call) {
+  private static Admin admin(Caller user, Bytes namespace) {
     Access access = user.permit().access();
     AdminOptions options =
         new AdminOptions(
             user.user(),
             range -> isVisible(range) && access.mayRead(range),
             range -> isVisible(range) && access.mayWrite(range));
-    return GatewayContext.on(
-        blocking, () -> call.apply(NamespaceAdmins.of(user.store(), namespace, options)));
+    return NamespaceAdmins.of(user.store(), namespace, options);
   }
 
   private static boolean isVisible(KeyRange range) {
