@@ -19,57 +19,17 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 
 /** The console as people use it. Pictures of all views are left in {@code target/console}. */
-@Execution(ExecutionMode.SAME_THREAD) // There is one browser.
-class ConsoleBrowserTest {
+class ConsoleBrowserTest extends BrowserFixture {
   private static final String IMAGE = "<img src=x onerror=window.ran=1>";
   private static final String SCRIPT = IMAGE + "<script>window.ran=1</script>";
   private static final String LOOK = "document.dispatchEvent(new Event('visibilitychange'))";
-
-  private static Chromium browser;
-
-  private Served served;
-
-  @BeforeAll
-  static void openBrowser() {
-    browser = Chromium.open();
-  }
-
-  @AfterAll
-  static void closeBrowser() {
-    if (browser != null) {
-      browser.close();
-    }
-  }
-
-  @BeforeEach
-  void open() {
-    served =
-        Served.open(options -> options.console().auth(GatewayAuth.DEFAULT.withPasswordRounds(10)));
-    browser.use(Screen.WIDE);
-  }
-
-  @AfterEach
-  void close() {
-    browser.driver().get("about:blank");
-    served.close();
-  }
-
-  private void go(String hash) {
-    browser.go(served.url("/console/") + hash);
-  }
 
   @Test
   void navigation_startsWithTheStoresPages() {
@@ -151,11 +111,6 @@ class ConsoleBrowserTest {
     browser.awaitText("dialog", "Log in");
   }
 
-  private static void logIn(String name, String password) {
-    browser.type("[name=name]", name);
-    browser.type("[name=password]", password + Keys.ENTER);
-  }
-
   @Test
   void watch_interruptedBeforeItHasCaughtUp_goesOnWhereItWas() {
     go("#/");
@@ -220,11 +175,11 @@ class ConsoleBrowserTest {
     browser.awaitText(".headline", "1 of 1 member healthy");
     for (Screen screen : List.of(Screen.LARGE_WALL, Screen.WALL)) {
       browser.use(screen);
-      browser.eventually(ConsoleBrowserTest::assertFillsWall);
+      browser.eventually(this::assertFillsWall);
     }
   }
 
-  private static void assertFillsWall() {
+  private void assertFillsWall() {
     String box = "document.querySelector('.overview').getBoundingClientRect()";
     assertThat(browser.number(box + ".width / innerWidth")).isBetween(0.95, 1.0);
     assertThat(browser.number(box + ".bottom / innerHeight")).isBetween(0.95, 1.0);
@@ -234,7 +189,7 @@ class ConsoleBrowserTest {
   }
 
   /** As a part of that of the screen. */
-  private static double heightOfText(String selector) {
+  private double heightOfText(String selector) {
     return browser.number(
         "parseFloat(getComputedStyle(document.querySelector('%s')).fontSize) / innerHeight"
             .formatted(selector));
@@ -262,7 +217,7 @@ class ConsoleBrowserTest {
         others.stream().filter(TestMember::isUp).forEach(TestMember::stop);
         awaitLook(cluster, ".headline.bad", "Quorum lost: 2 voters");
         awaitLook(cluster, ".facts dd.poor", " ago");
-        browser.eventually(ConsoleBrowserTest::assertFillsWall);
+        browser.eventually(this::assertFillsWall);
       }
     }
   }
@@ -275,7 +230,7 @@ class ConsoleBrowserTest {
   }
 
   /** Has the members and the page do at once what they do every five seconds. */
-  private static void awaitLook(TestCluster cluster, String selector, String text) {
+  private void awaitLook(TestCluster cluster, String selector, String text) {
     await()
         .pollInterval(Duration.ofMillis(100)) // Each look has the whole screen drawn.
         .until(

@@ -4,6 +4,9 @@
 import { login } from "./login.js";
 
 const TIMEOUT_MILLIS = 10_000;
+const EVERY_MILLIS = 5_000;
+const DEADLINE_EXCEEDED = 4;
+const UNAVAILABLE = 14;
 const ROOT = new URL("..", document.baseURI);
 
 let present; // The login that all requests wait for.
@@ -50,7 +53,7 @@ async function send(path, options) {
     if (options.signal?.aborted && cause.name !== "TimeoutError") {
       throw cause;
     }
-    throw new Failure("this member is unreachable", 14);
+    throw new Failure(cause.name === "TimeoutError" ? "this member did not respond in time" : "this member is unreachable", UNAVAILABLE);
   }
   if (response.ok) {
     return response;
@@ -78,9 +81,20 @@ export async function asUser(action) {
   }
 }
 
+/** Adds why the member is not ready. Its probe responds even when nobody can log in. */
+async function withReadiness(failure) {
+  if ([DEADLINE_EXCEEDED, UNAVAILABLE].includes(failure.code)) {
+    const probe = new URL("readyz", ROOT);
+    const checks = await fetch(probe, { signal: AbortSignal.timeout(TIMEOUT_MILLIS) }).then(response => response.text()).catch(() => "");
+    const [, reason] = /^\[-\]\w+ failed: (.*)/m.exec(checks) ?? [];
+    failure.message += reason ? `; ${probe.pathname}, which needs no login, reports ${reason}` : "";
+  }
+  throw failure;
+}
+
 async function authenticate(name, password) {
   const body = JSON.stringify({ name, password });
-  const response = await send("v3/auth/authenticate", { method: "POST", body });
+  const response = await send("v3/auth/authenticate", { method: "POST", body }).catch(withReadiness);
   session.begin(name, (await response.json()).token);
 }
 
@@ -95,7 +109,7 @@ export const call = (path, request = {}) =>
   json(`v3/${path}`, { method: "POST", body: JSON.stringify(request) });
 
 /** The cluster status. */
-export const state = () => json("console/state");
+export const state = () => json("console/state").catch(withReadiness);
 
 /** A query without the empty parameters; an array repeats its parameter. */
 export const queryOf = parameters =>
@@ -119,6 +133,12 @@ export async function get(key, revision = "0") {
   return entry && { ...entry, value: atob(entry.value ?? "") };
 }
 
+/** The revision that last changed a key, without its value; undefined if it does not exist. */
+export async function revisionOf(key) {
+  const answer = await call("kv/range", { key: btoa(key), keys_only: true, serializable: true });
+  return answer.kvs?.[0].mod_revision;
+}
+
 /** Yields the responses of a stream until `signal` aborts it. */
 export async function* stream(path, request, signal) {
   const response = await asUser(headers =>
@@ -126,19 +146,35 @@ export async function* stream(path, request, signal) {
   );
   const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
   let rest = "";
-  for (;;) {
-    const { done, value } = await reader.read();
-    if (done) {
-      return;
-    }
-    const lines = (rest + value).split("\n");
-    rest = lines.pop();
-    for (const text of lines) {
-      const { result, error } = JSON.parse(text);
-      if (error) {
-        throw new Failure(error.message, error.grpc_code);
+  try {
+    for (let part = await reader.read(); !part.done; part = await reader.read()) {
+      const lines = (rest + part.value).split("\n");
+      rest = lines.pop();
+      for (const text of lines) {
+        const { result, error } = JSON.parse(text);
+        if (error) {
+          throw new Failure(error.message, error.grpc_code);
+        }
+        yield result;
       }
-      yield result;
+    }
+  } finally {
+    // A browser has only six connections to a member, for all tabs.
+    reader.cancel().catch(() => {}); // It has failed already.
+  }
+}
+
+/**
+ * Repeats `action` while the tab is visible, until `signal` aborts. The action may return a longer
+ * pause, as a multiple of the usual one.
+ */
+export async function poll(action, signal) {
+  while (!signal?.aborted) {
+    if (document.hidden) {
+      await new Promise(resolve => document.addEventListener("visibilitychange", resolve, { once: true }));
+    } else {
+      const pauses = (await action()) || 1;
+      await new Promise(resolve => setTimeout(resolve, pauses * EVERY_MILLIS));
     }
   }
 }

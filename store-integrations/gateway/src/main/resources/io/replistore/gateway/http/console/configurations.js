@@ -2,11 +2,11 @@
 
 import { difference, editValues, settingName } from "./editor.js";
 import { page } from "./page.js";
-import { el, line, link, number, textOf, visible } from "./text.js";
+import { el, keyText, link, number, textOf, visible } from "./text.js";
 import { empty, heading, instance, label, note, status, table, time, value, withQuery } from "./widgets.js";
 
 const OFF = "Editing is off. Enable it with replistore.gateway.console-config-changes or consoleConfigChanges().";
-const NO_VIEW = "To edit the values, use the console of a member that reads this configuration, because it validates them.";
+const NO_VIEW = "To edit or revert the values, use the console of a member that reads this configuration, because it validates them.";
 
 const unreadName = name => (name ? label(name) : "(the key that equals the prefix)");
 
@@ -26,7 +26,7 @@ const STATUS = [
 ];
 
 async function list(visit) {
-  const name = ({ prefix }) => el("a", { href: withQuery(link("configurations", atob(prefix))) }, line(atob(prefix)));
+  const name = ({ prefix }) => el("a", { href: withQuery(link("configurations", atob(prefix))) }, keyText(atob(prefix)));
   const nothing = "No configurations. They are listed once the application has opened them.";
   return visit.paged(await visit.read("configurations"), table(["Prefix", name], ...STATUS), nothing);
 }
@@ -44,17 +44,17 @@ const revert = (visit, prefix, { revision }) => ({
     return confirm({ parameters: { ...parameters, seen }, details: difference(edits) });
   },
   label: "Revert to this",
-  question: `Revert “${line(prefix)}” to revision ${number(revision)}?`,
+  question: `Revert “${keyText(prefix)}” to revision ${number(revision)}?`,
   effect: "This member validates the values of that version, and stores them as a new change. All later changes are undone on every instance. Values that had a TTL are not restored.",
   outcome: stored => `Revision ${number(stored)} has the values of revision ${number(revision)}.`,
 });
 
 const changeValues = (prefix, settings, { revision }) => ({
   name: "change",
-  start: confirm => editValues(`Edit “${line(prefix)}”`, settings, more => confirm({ ...more, label: "Apply" })),
+  start: confirm => editValues(`Edit “${keyText(prefix)}”`, settings, more => confirm({ ...more, label: "Apply" })),
   parameters: { prefix: btoa(prefix), seen: revision },
   label: "Edit values",
-  question: `Change “${line(prefix)}”?`,
+  question: `Change “${keyText(prefix)}”?`,
   effect: "This member validates the result, and stores all edits as one change for every instance.",
   outcome: stored => `Revision ${number(stored)} has the new values.`,
 });
@@ -63,7 +63,7 @@ const erase = (prefix, { revision }) => ({
   name: "erase-history",
   parameters: { prefix: btoa(prefix), seen: revision },
   label: "Erase history",
-  question: `Erase the history of “${line(prefix)}”?`,
+  question: `Erase the history of “${keyText(prefix)}”?`,
   effect: "The old versions are deleted permanently, and the current values stay. To remove a secret, also compact the store and replace its backups.",
   outcome: () => "Erased the old versions.",
 });
@@ -101,9 +101,11 @@ function merged({ values, settings }) {
   return [...all.values()];
 }
 
+/** Whether this member reads the configuration, and so can validate a change. */
+const hasView = config => Boolean(config?.inEffect) || config?.rejection !== undefined;
+
 function currentValues(visit, config, current) {
-  const hasView = Boolean(config.inEffect) || config.rejection !== undefined;
-  const obstacle = hasView ? !visit.hasConfigChanges && OFF : NO_VIEW;
+  const obstacle = hasView(config) ? !visit.hasConfigChanges && OFF : NO_VIEW;
   const settings = merged(current);
   const rows = current.settings.length > 0 ? SETTINGS : VALUES;
   return [
@@ -124,10 +126,10 @@ async function detail(visit) {
     ["Changes", change => (change.edits.length > 0 ? change.edits.map(edit) : note(change === history.at(-1) ? "oldest known version" : "none"))],
     ["Time", change => time(change.time)],
     ["Changed by", change => [instance(change.instance), change.user && el("small", {}, `user ${label(change.user)}`)]],
-    ["", change => change.revision !== config?.revision && visit.button(revert(visit, visit.key, change), visit.hasConfigChanges), "buttons"],
+    ["", change => hasView(config) && change.revision !== config.revision && visit.button(revert(visit, visit.key, change), visit.hasConfigChanges), "buttons"],
   );
   return [
-    heading("h1", line(visit.key), visit.revealButton()),
+    heading("h1", keyText(visit.key), visit.revealButton()),
     config && table(...STATUS)([config]),
     config && currentValues(visit, config, current),
     heading("h2", "History", config && visit.hasConfigChanges && visit.button(erase(visit.key, current), true)),

@@ -11,8 +11,7 @@ function side(value, absent) {
   return el("code", {}, value === MASK ? MASK : visible(textOf(atob(value)) ?? line(atob(value))));
 }
 
-/** Quotes reveal white space around a name, which makes it another key. */
-export const settingName = name => el("code", {}, name === name.trim() ? label(name) : `"${label(name)}"`);
+export const settingName = name => el("code", {}, label(name));
 
 const EDITS = table(
   ["Name", ({ name }) => settingName(name)],

@@ -1,28 +1,31 @@
 // One key: its current or historical value, and its earlier versions.
 
-import { get } from "./api.js";
-import { el, line, link, number, plural, size } from "./text.js";
+import { get, revisionOf } from "./api.js";
+import { el, keyText, line, link, number, plural, size } from "./text.js";
 import { value } from "./value.js";
 
 const VERSIONS_AT_ONCE = 5;
 const PREVIEW_BYTES = 100;
+const NONE = "0"; // The revision of a key that does not exist.
 
 /** The folders above a key, each one a link, and its name in the last one. */
 function path(key) {
   const folders = [el("a", { href: link("keys") }, "All keys")];
   let start = 0;
   for (let slash = key.indexOf("/", 1); slash >= 0 && slash < key.length - 1; slash = key.indexOf("/", slash + 2)) {
-    folders.push(el("a", { href: link("keys", key.slice(0, slash + 1)) }, line(key.slice(start, slash + 1))));
+    folders.push(el("a", { href: link("keys", key.slice(0, slash + 1)) }, keyText(key.slice(start, slash + 1))));
     start = slash + 1;
   }
   const watch = el("a", { class: "button", href: link("watch", key) }, "Watch");
   return [
     el("nav", { class: "folders", "aria-label": "Folders" }, folders),
-    el("div", { class: "title" }, el("h1", {}, line(key.slice(start))), watch),
+    el("div", { class: "title" }, el("h1", {}, keyText(key.slice(start))), watch),
   ];
 }
 
 const before = version => String(BigInt(version.mod_revision) - 1n);
+
+const isCompacted = failure => /compacted/.test(failure.message);
 
 function facts(found) {
   const fact = (name, content) => el("div", {}, el("dt", {}, name), el("dd", {}, content));
@@ -75,7 +78,7 @@ function versions(key, newest, isThere, chosen) {
       more.hidden = last.version === "1";
       note.textContent = more.hidden && newest !== last ? "This is the first version." : "";
     } catch (failure) {
-      more.hidden = /compacted/.test(failure.message);
+      more.hidden = isCompacted(failure);
       note.textContent = more.hidden ? "Older versions were compacted." : failure.message;
     }
     more.disabled = false;
@@ -88,11 +91,13 @@ function versions(key, newest, isThere, chosen) {
 
 export function entry() {
   const element = el("section", { class: "entry" });
-  let asked;
+  let asked; // What is shown, and the revision of the key at that time.
 
   async function read(key, revision) {
     const newest = await get(key);
-    const found = revision ? await get(key, revision) : newest;
+    // A compaction keeps the current version, however old it is.
+    const isCurrent = failure => isCompacted(failure) && newest && BigInt(newest.mod_revision) <= BigInt(revision);
+    const found = revision ? await get(key, revision).catch(failure => (isCurrent(failure) ? newest : Promise.reject(failure))) : newest;
     const older = found && found.version !== "1" ? await get(key, before(found)).catch(() => undefined) : undefined;
     return { newest, found, older };
   }
@@ -106,6 +111,8 @@ export function entry() {
       ];
     }
     const isOld = found.mod_revision !== newest?.mod_revision;
+    // The versions of a recreated key do not lead back to those before its deletion.
+    const isAlive = found.create_revision === newest?.create_revision;
     return [
       ...path(key),
       isOld &&
@@ -117,12 +124,12 @@ export function entry() {
         ),
       facts(found),
       value(found.value, older?.value),
-      versions(key, newest ?? found, newest !== undefined, found),
+      versions(key, isAlive ? newest : found, isAlive, found),
     ];
   }
 
   async function show(key, revision) {
-    const question = {};
+    const question = { key, revision, isReading: true };
     asked = question;
     if (key === "") {
       element.replaceChildren(
@@ -132,14 +139,32 @@ export function entry() {
     }
     let parts;
     try {
-      parts = content(key, revision, await read(key, revision));
+      const result = await read(key, revision);
+      question.seen = result.newest?.mod_revision ?? NONE;
+      parts = content(key, revision, result);
     } catch (failure) {
-      parts = [...path(key), el("p", { class: "problem" }, failure.message)];
+      // A role may cover keys in a folder, but not the key that has the folder's name.
+      const isFolder = failure.isDenied && key.endsWith("/");
+      parts = isFolder ? content(key, revision, {}) : [...path(key), el("p", { class: "problem" }, failure.message)];
     }
+    question.isReading = false;
     if (asked === question) {
       element.replaceChildren(...parts.filter(Boolean));
     }
   }
 
-  return { element, show };
+  /** Redraws only after a change, which keeps the selection and the scroll position. */
+  async function refresh() {
+    const question = asked;
+    if (question.isReading || question.key === "") {
+      return;
+    }
+    // The page's frame reports a member that does not respond.
+    const now = await revisionOf(question.key).catch(failure => (failure.isDenied ? NONE : question.seen));
+    if (asked === question && (now ?? NONE) !== question.seen) {
+      await show(question.key, question.revision);
+    }
+  }
+
+  return { element, show, refresh };
 }

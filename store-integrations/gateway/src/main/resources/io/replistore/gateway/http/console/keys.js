@@ -1,25 +1,17 @@
 // The keys page: the tree on one side, the selected key on the other.
 
-import { call, session } from "./api.js";
+import { keys as nodesBelow, poll, revisionOf, session } from "./api.js";
 import { entry } from "./entry.js";
-import { bytesOf, el, line, link, textOf } from "./text.js";
+import { el, keyOf, keyText, link } from "./text.js";
 import { tree } from "./tree.js";
 
-/** Increments the last byte, which gives the end of the prefix range. */
-const isPrefix = (key, end) =>
-  end === key.slice(0, -1) + String.fromCharCode(key.charCodeAt(key.length - 1) + 1);
-
-/** The ranges that the user's roles can read, as the root rows of the tree. */
-async function permitted() {
-  const { roles = [] } = await call("auth/user/get", { name: session.user });
-  const answers = await Promise.all(roles.map(role => call("auth/role/get", { role })));
-  return answers
-    .flatMap(answer => answer.perm ?? [])
-    .filter(({ permType }) => permType !== "WRITE")
-    .map(({ key, range_end: end }) => ({ key: atob(key ?? ""), end: atob(end ?? "") }))
-    .map(({ key, end }) => ({ key, isFolder: end !== "" && isPrefix(key, end), isRange: end !== "" }))
-    .filter(({ isFolder, isRange }) => isFolder || !isRange)
-    .sort((a, b) => (a.key < b.key ? -1 : 1));
+/** `key` with a final slash if it names only a folder. */
+async function completed(key) {
+  if (key === "" || key.endsWith("/") || (await revisionOf(key).catch(() => undefined))) {
+    return key;
+  }
+  const isFolder = await nodesBelow(`${key}/`, "").then(page => page.nodes.length > 0, () => false);
+  return isFolder ? `${key}/` : key;
 }
 
 export function keys() {
@@ -36,7 +28,7 @@ export function keys() {
   });
   const element = el(
     "div",
-    { class: "keys" },
+    { class: "keys", onclick: click },
     el(
       "section",
       { class: "side" },
@@ -53,28 +45,41 @@ export function keys() {
   );
   let shown;
   let loaded;
+  let polling;
 
   function fail(failure) {
-    problem.textContent = failure.message;
+    problem.textContent = failure.isDenied ? "Your roles grant no read access to these keys." : failure.message;
   }
 
-  function go(event) {
+  async function go(event) {
     event.preventDefault();
-    location.hash = link("keys", bytesOf(path.value));
+    location.hash = link("keys", await completed(keyOf(path.value)));
+    chosen.refresh();
   }
 
-  async function load() {
-    problem.textContent = "";
-    try {
-      const count = await nodes.load();
-      problem.textContent = count === 0 ? "There are no keys yet." : "";
-    } catch (failure) {
-      if (!failure.isDenied || !session.user) {
-        throw failure;
-      }
-      const count = await nodes.load(await permitted());
-      problem.textContent = count === 0 ? "Your roles grant no read access." : "";
+  /** A link to the current URL causes no navigation. */
+  function click(event) {
+    if (event.target.closest("a")?.href === location.href) {
+      chosen.refresh();
     }
+  }
+
+  function load() {
+    loaded ??= nodes.load().then(noteIfEmpty, failure => {
+      loaded = undefined;
+      throw failure;
+    });
+    return loaded;
+  }
+
+  function noteIfEmpty() {
+    const nothing = session.user ? "There are no keys that your roles can read." : "There are no keys yet.";
+    problem.textContent = nodes.isEmpty() ? nothing : "";
+  }
+
+  async function refresh() {
+    await (loaded ? loaded.then(nodes.refresh).then(noteIfEmpty) : load()).catch(fail);
+    await chosen.refresh();
   }
 
   function reload() {
@@ -86,18 +91,25 @@ export function keys() {
     shown = [key, revision];
     const isFolder = key === "" || key.endsWith("/");
     element.classList.toggle("chosen", !isFolder);
-    path.value = textOf(key) ?? line(key);
+    path.value = keyText(key);
     chosen.show(key, revision);
+    if (!polling) {
+      polling = new AbortController();
+      poll(refresh, polling.signal);
+    }
     try {
-      loaded ??= load();
-      await loaded;
+      await load();
       if (key !== "" && shown[0] === key) {
         await nodes.show(key);
       }
     } catch (failure) {
-      loaded = undefined;
       fail(failure);
     }
+  }
+
+  function hide() {
+    polling.abort();
+    polling = undefined;
   }
 
   addEventListener("keydown", event => {
@@ -107,5 +119,5 @@ export function keys() {
     }
   });
 
-  return { element, show };
+  return { element, show, hide };
 }

@@ -1,36 +1,21 @@
 // The leases page: remaining TTLs and attached keys.
 
-import { call } from "./api.js";
+import { call, get, poll } from "./api.js";
 import { leaseId } from "./entry.js";
-import { duration, el, line, link, number, plural } from "./text.js";
+import { duration, el, keyOf, keyText, link, number, plural } from "./text.js";
 
 const AT_ONCE = 50;
 const KEYS_SHOWN = 5;
-const EVERY_MILLIS = 5_000;
+const KEYS_AT_ONCE = 200;
 
-/** More leases than this, or more keys of one lease, are listed once, without polling. */
-const LISTED_AGAIN_MAX = 1000;
+/** Each time this many leases and keys were read, the pause before the next poll grows by one. */
+const ITEMS_PER_PAUSE = 5_000;
 
-function row({ ID: id, TTL: left = 0, grantedTTL: granted, keys = [] }, isChosen) {
-  const shown = keys.slice(0, KEYS_SHOWN).map(atob);
-  return el(
-    "tr",
-    { class: isChosen ? "chosen" : undefined },
-    el("th", { scope: "row" }, el("code", {}, leaseId(id))),
-    el(
-      "td",
-      { class: "left" },
-      el("meter", { min: 0, max: granted, value: left, "aria-label": "Remaining TTL" }),
-      el("span", {}, `${duration(left)} of ${duration(granted)}`),
-    ),
-    el(
-      "td",
-      {},
-      keys.length === 0 && el("span", { class: "note" }, "no keys"),
-      shown.map(key => el("a", { class: "key", href: link("keys", key) }, line(key))),
-      keys.length > KEYS_SHOWN && el("span", { class: "note" }, `and ${number(keys.length - KEYS_SHOWN)} more`),
-    ),
-  );
+function remaining({ TTL: left = 0, grantedTTL: granted }) {
+  return [
+    el("meter", { min: 0, max: granted, value: left, "aria-label": "Remaining TTL" }),
+    el("span", {}, `${duration(left)} of ${duration(granted)}`),
+  ];
 }
 
 /** The decimal form of a hexadecimal lease ID; undefined if `text` is not one. */
@@ -38,6 +23,12 @@ const parseId = text => (/^[0-9a-f]{1,16}$/i.test(text) ? String(BigInt.asIntN(6
 
 const explain = failure =>
   failure.isDenied ? "Permission denied: you cannot read all keys attached to leases." : failure.message;
+
+/** Asks for one lease first: without a leader, many waiting requests would take all connections. */
+async function details(ids) {
+  const detail = ID => call("lease/timetolive", { ID, keys: true });
+  return ids.length === 0 ? [] : [await detail(ids[0]), ...(await Promise.all(ids.slice(1).map(detail)))];
+}
 
 export function leases() {
   const title = el("h1", {}, "Leases");
@@ -50,91 +41,100 @@ export function leases() {
     body,
   );
   const more = el("button", { type: "button", class: "quiet", hidden: true, onclick: showMore }, "Show more");
-  const lookup = el("input", {
-    type: "search",
-    hidden: true,
-    placeholder: "Lease ID (hexadecimal)",
-    "aria-label": "Lease ID",
-    onchange: () => (location.hash = link("leases", lookup.value.trim())),
-  });
-  const element = el("div", { class: "leases" }, title, note, lookup, table, more);
+  const hint = "Go to a lease by its ID or one of its keys";
+  const lookup = el("input", { type: "search", placeholder: hint, "aria-label": hint, autocapitalize: "off", spellcheck: "false" });
+  const element = el("div", { class: "leases" }, title, el("form", { class: "bar", onsubmit: go }, lookup), note, table, more);
   let limit = AT_ONCE;
+  let keysLimit; // For the chosen lease.
+  let wanted; // The text in the URL.
   let chosen;
-  let ids; // Those of all leases.
-  let timer;
-  const manyKeys = new Map(); // By lease ID.
+  let polling;
+
+  async function go(event) {
+    event.preventDefault();
+    const key = keyOf(lookup.value.trim());
+    const found = key && (await get(key).catch(() => undefined));
+    location.hash = link("leases", found?.lease ? leaseId(found.lease) : key);
+  }
 
   function showMore() {
     limit += AT_ONCE;
-    read();
+    restart();
   }
 
-  /** Updates the list, or shows why there is none. */
-  async function list() {
-    try {
-      if (!ids || ids.length <= LISTED_AGAIN_MAX) {
-        ids = ((await call("lease/leases")).leases ?? []).map(lease => lease.ID);
-      }
-      title.textContent = ids.length === 0 ? "No leases" : plural(ids.length, "lease");
-      note.textContent = ids.length === 0 ? "Keys attached to a lease are deleted when it expires." : "";
-    } catch (failure) {
-      ids = undefined;
-      title.textContent = "Leases";
-      note.textContent = explain(failure);
+  function showMoreKeys() {
+    keysLimit += KEYS_AT_ONCE;
+    restart();
+  }
+
+  function attached({ ID: id, keys = [] }) {
+    const shown = keys.slice(0, id === chosen ? keysLimit : KEYS_SHOWN).map(atob);
+    const rest = `and ${number(keys.length - shown.length)} more`;
+    return [
+      keys.length === 0 && el("span", { class: "note" }, "no keys"),
+      ...shown.map(key => el("a", { class: "key", href: link("keys", key) }, keyText(key))),
+      keys.length > shown.length &&
+        (id === chosen
+          ? el("button", { type: "button", class: "quiet", onclick: showMoreKeys }, rest)
+          : el("a", { href: link("leases", leaseId(id)) }, rest)),
+    ];
+  }
+
+  function row(lease) {
+    const unknown = () => el("span", { class: "note" }, "unknown");
+    return el(
+      "tr",
+      { class: lease.ID === chosen ? "chosen" : undefined },
+      el("th", { scope: "row" }, el("code", {}, leaseId(lease.ID))),
+      el("td", { class: "left" }, lease.isUnknown ? unknown() : remaining(lease)),
+      el("td", {}, lease.isUnknown ? unknown() : attached(lease)),
+    );
+  }
+
+  /** Draws the title and the rows together, so that they agree. Returns the number of pauses. */
+  async function read(signal) {
+    const notes = [];
+    const orNote = otherwise => failure => {
+      notes.push(explain(failure));
+      return otherwise;
+    };
+    const ids = await call("lease/leases").then(({ leases = [] }) => leases.map(lease => lease.ID), orNote(undefined));
+    // The linked lease comes first.
+    const shown = [...new Set([chosen, ...(ids ?? []).slice(0, limit)].filter(Boolean))];
+    const all = await details(shown).catch(orNote(shown.map(ID => ({ ID, isUnknown: true }))));
+    if (signal.aborted) {
+      return undefined;
     }
-    lookup.hidden = ids !== undefined;
+    // Some may have expired meanwhile.
+    const alive = all.filter(lease => lease.TTL !== "-1");
+    if (wanted && !alive.some(lease => lease.ID === chosen)) {
+      notes.push(`No lease has the ID or the key ${keyText(wanted)}.`);
+    } else if (ids?.length === 0) {
+      notes.push("Keys attached to a lease are deleted when it expires.");
+    }
+    title.textContent = !ids ? "Leases" : ids.length === 0 ? "No leases" : plural(ids.length, "lease");
+    note.replaceChildren(...[...new Set(notes)].flatMap((text, index) => (index ? [el("br"), text] : text)));
+    body.replaceChildren(...alive.map(row));
+    table.hidden = alive.length === 0;
     more.hidden = !ids || ids.length <= limit;
+    return Math.ceil(alive.reduce((sum, lease) => sum + (lease.keys?.length ?? 0), ids?.length ?? 0) / ITEMS_PER_PAUSE);
   }
 
-  async function detail(ID) {
-    const listed = manyKeys.get(ID);
-    const lease = await call("lease/timetolive", { ID, keys: !listed });
-    if (lease.keys?.length > LISTED_AGAIN_MAX) {
-      manyKeys.set(ID, lease.keys);
-    }
-    return listed ? { ...lease, keys: listed } : lease;
-  }
-
-  async function read() {
-    await list();
-    try {
-      // The linked lease comes first.
-      const others = (ids ?? []).slice(0, limit).filter(id => id !== chosen);
-      const shown = chosen ? [chosen, ...others] : others;
-      const details = await Promise.all(shown.map(detail));
-      // Some may have expired meanwhile.
-      const alive = details.filter(lease => lease.TTL !== "-1");
-      body.replaceChildren(...alive.map(lease => row(lease, lease.ID === chosen)));
-      table.hidden = alive.length === 0;
-      if (!ids && chosen && table.hidden) {
-        note.textContent += ` (lease ${leaseId(chosen)} does not exist)`;
-      }
-    } catch (failure) {
-      table.hidden ||= failure.isDenied;
-      note.textContent = explain(failure);
-    }
-  }
-
-  async function follow() {
-    await read();
-    timer = timer && setTimeout(follow, EVERY_MILLIS);
-  }
-
-  function hide() {
-    clearTimeout(timer);
-    timer = undefined;
+  function restart() {
+    polling?.abort();
+    polling = new AbortController();
+    const { signal } = polling;
+    poll(() => read(signal), signal);
   }
 
   return {
     element,
-    hide,
+    hide: () => polling.abort(),
     show(key) {
-      hide();
+      wanted = key;
       chosen = parseId(key);
-      ids = undefined;
-      manyKeys.clear();
-      timer = true;
-      follow();
+      keysLimit = KEYS_AT_ONCE;
+      restart();
     },
   };
 }

@@ -1,7 +1,7 @@
 // The page frame: routes between views, and polls the cluster status while the page is
 // viewed.
 
-import { session, state } from "./api.js";
+import { poll, session, state } from "./api.js";
 import { application, expireApplication, warnings } from "./application.js";
 import { configurations } from "./configurations.js";
 import { jobs } from "./jobs.js";
@@ -14,8 +14,6 @@ import { queues } from "./queues.js";
 import { parseLink } from "./text.js";
 import { usage } from "./usage.js";
 import { watch } from "./watch.js";
-
-const EVERY_MILLIS = 5_000;
 
 const views = {
   overview: overview(),
@@ -32,6 +30,7 @@ const views = {
 };
 const main = document.querySelector("main");
 const offline = document.querySelector("#offline");
+const outdated = document.querySelector("#outdated");
 const user = document.querySelector("#user");
 
 let open;
@@ -39,7 +38,7 @@ let lastSeen;
 
 function route() {
   const { view, key, revision, query } = parseLink(location.hash);
-  const next = views[view] ?? views.overview;
+  const next = Object.hasOwn(views, view) ? views[view] : views.overview;
   if (open !== next) {
     open?.hide?.();
     open = next;
@@ -51,10 +50,19 @@ function route() {
   open.show?.(key, revision, query);
 }
 
+/** Why this member may lack changes; undefined if it is up to date. */
+function whyOutdated({ leader, absence, members, self }) {
+  const { condition = "healthy" } = members.find(member => member.name === self) ?? {};
+  return absence ?? (!leader ? "There is no leader" : condition === "healthy" ? undefined : `This member is ${condition}`);
+}
+
 async function look() {
   if (!document.hidden) {
     try {
       const cluster = await state();
+      const reason = whyOutdated(cluster);
+      outdated.hidden = !reason;
+      outdated.textContent = reason ? `${reason}. The data on this page may be outdated.` : "";
       const now = { ...cluster, application: await application(cluster) };
       lastSeen = new Date();
       offline.hidden = true;
@@ -69,13 +77,6 @@ async function look() {
         ? `Last updated at ${lastSeen.toLocaleTimeString()}: ${failure.message}. Retrying.`
         : `Cannot load the cluster state: ${failure.message}. Retrying.`;
     }
-  }
-}
-
-async function follow() {
-  for (;;) {
-    await look();
-    await new Promise(resolve => setTimeout(resolve, EVERY_MILLIS));
   }
 }
 
@@ -101,4 +102,4 @@ addEventListener("hashchange", route);
 document.addEventListener("visibilitychange", look);
 showUser();
 route();
-follow();
+poll(look);

@@ -20,7 +20,7 @@ const queueRows = table(
   ["Dead letters", queue => (queue.deadLetters > 0 ? status("bad", number(queue.deadLetters)) : "0"), "number"],
 );
 
-const id = item => el("small", { class: "wide" }, el("code", {}, label(item.id)));
+const id = item => el("small", {}, el("code", {}, label(item.id)));
 
 const claimRows = table(
   ["Consumer and item", claim => [instance(claim.instance), id(claim)]],

@@ -1,10 +1,16 @@
 // Display helpers. Keys and values are strings with one character per byte, as from atob;
 // they compare in the store's order.
 
-const DECODER = new TextDecoder("utf-8", { fatal: true });
+const DECODER = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 
 // Invisible characters and bidirectional controls.
 const UNSEEN = /[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u061c\u200b-\u200f\u2028-\u202e\u2060-\u2069\ufeff]/g;
+
+// White space other than a single space between two words.
+const BLANK = /[^\S ]|(?<!\S) | (?!\S)/g;
+
+// How a key's text writes a byte or a character.
+const ESCAPE = /\\x([0-9a-f]{2})|\\u\{([0-9a-f]{1,4})\}/gi;
 
 /** Creates an element; string children always become text nodes. */
 export function el(tag, properties = {}, ...children) {
@@ -39,7 +45,24 @@ export function visible(text) {
   return text.replace(UNSEEN, char => `\\u{${char.charCodeAt(0).toString(16)}}`);
 }
 
-/** A key, or the beginning of a value, on one line. */
+const escapeByte = char => `\\x${char.charCodeAt(0).toString(16).padStart(2, "0")}`;
+const escapeChar = char => (char < "\x80" ? escapeByte(char) : `\\u{${char.charCodeAt(0).toString(16)}}`);
+
+/** A name whose white space can be seen and counted. */
+export const blanksEscaped = text => text.replace(BLANK, escapeChar);
+
+/** A key on one line. No two keys have the same text, and `keyOf` reverses it. */
+export function keyText(key) {
+  const literal = key.replace(ESCAPE, found => escapeByte("\\") + found.slice(1));
+  return blanksEscaped(visible(textOf(literal) ?? literal.replace(/[^ -~]/g, escapeByte)));
+}
+
+/** The key that a user has entered. */
+export const keyOf = text =>
+  bytesOf(text).replace(ESCAPE, (all, byte, char) =>
+    byte ? String.fromCharCode(parseInt(byte, 16)) : bytesOf(String.fromCharCode(parseInt(char, 16))));
+
+/** A value, or its beginning, on one line. */
 export function line(bytes, lengthMax = Infinity) {
   const cut = bytes.length > lengthMax;
   // The cut may have split a character, which has up to four bytes.
@@ -47,7 +70,7 @@ export function line(bytes, lengthMax = Infinity) {
   const text =
     textOf(part) ??
     (cut ? [1, 2, 3].map(less => textOf(part.slice(0, -less))).find(Boolean) : undefined) ??
-    part.replace(/[^ -~]/g, char => `\\x${char.charCodeAt(0).toString(16).padStart(2, "0")}`);
+    part.replace(/[^ -~]/g, escapeByte);
   return visible(text).replace(/\s+/g, " ") + (cut ? "…" : "");
 }
 

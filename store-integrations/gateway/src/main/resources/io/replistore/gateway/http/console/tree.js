@@ -2,7 +2,10 @@
 // of its own, which represents the keys from `from` up to `until`.
 
 import { keys } from "./api.js";
-import { el, line, link } from "./text.js";
+import { el, keyText, link } from "./text.js";
+
+/** A refresh that finds more new rows than this leaves a gap for the rest. */
+const NEW_ROWS_MAX = 100;
 
 /** The key, or the folder below `prefix` that holds it; a name has at least one byte. */
 function nodeOf(key, prefix) {
@@ -37,8 +40,9 @@ class Branch {
     return Object.assign(row, { isGap: true, from, until });
   }
 
-  row(node, isFolder = node.length > this.prefix.length + 1 && node.endsWith("/")) {
-    const name = line(node.slice(this.prefix.length));
+  row(node) {
+    const isFolder = node.length > this.prefix.length + 1 && node.endsWith("/");
+    const name = keyText(node.slice(this.prefix.length));
     const anchor = el(
       "a",
       {
@@ -62,6 +66,40 @@ class Branch {
       ...nodes.filter(isInGap).map(node => this.row(node)),
       ...(next !== undefined && isInGap(next) ? [this.gap(next, gap.until)] : []),
     );
+  }
+
+  /** Reads the rows between the gaps again, and those of the open folders. */
+  async refresh() {
+    const gaps = this.rows().filter(row => row.isGap);
+    const starts = ["", ...gaps.map(gap => gap.until)];
+    for (const [index, from] of starts.entries()) {
+      const until = gaps[index]?.from;
+      if (from !== undefined && from !== until) {
+        await this.update(from, until);
+      }
+    }
+    for (const row of this.rows()) {
+      await row.branch?.refresh();
+    }
+  }
+
+  /** Adds and removes rows from `from` up to `until`. The others stay, with the focus. */
+  async update(from, until) {
+    const isInside = key => key !== undefined && key >= from && (until === undefined || key < until);
+    const inside = () => this.rows().filter(row => isInside(row.node));
+    const countMax = inside().length + NEW_ROWS_MAX;
+    const missing = new Set();
+    let next = from;
+    while (isInside(next) && missing.size < countMax) {
+      const page = await keys(this.prefix, next);
+      page.nodes.filter(isInside).forEach(node => missing.add(node));
+      ({ next } = page);
+    }
+    inside().filter(row => !missing.delete(row.node)).forEach(row => row.remove());
+    const start = row => row.node ?? row.from;
+    for (const added of [...[...missing].map(node => this.row(node)), ...(isInside(next) ? [this.gap(next, until)] : [])]) {
+      this.element.insertBefore(added, this.rows().find(row => start(row) > start(added)) ?? null);
+    }
   }
 
   /** The row that is `key` or holds it; undefined if there is none. */
@@ -110,19 +148,19 @@ export function tree(onFailure) {
   let selected;
   const element = el("div", { class: "tree", role: "tree", "aria-label": "Keys", onclick: click, onkeydown: press });
 
-  /** Reloads everything; `nodes` are the roots if the user cannot read all keys. */
-  async function load(nodes) {
+  /** Starts again with closed folders. */
+  async function load() {
     const next = new Branch("", 1);
-    if (nodes) {
-      next.element.replaceChildren(...nodes.map(({ key, isFolder }) => next.row(key, isFolder)));
-    } else {
-      await next.read(next.rows()[0]);
-    }
+    await next.read(next.rows()[0]);
     root = next;
     selected = undefined;
     element.replaceChildren(root.element);
     focusable(root.rows()[0]?.anchor);
-    return root.rows().length;
+  }
+
+  async function refresh() {
+    await root.refresh();
+    focusable(element.querySelector('[role="treeitem"][tabindex="0"]') ?? root.rows()[0]?.anchor);
   }
 
   /** Opens all folders that lead to `key`, and selects it. */
@@ -225,5 +263,5 @@ export function tree(onFailure) {
     }
   }
 
-  return { element, load, show };
+  return { element, load, refresh, show, isEmpty: () => root.rows().length === 0 };
 }

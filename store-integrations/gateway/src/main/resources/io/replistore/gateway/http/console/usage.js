@@ -1,8 +1,8 @@
 // The usage page: what fills the quota, by prefix. It reads many keys, so it is not polled.
 
 import { page } from "./page.js";
-import { bytesOf, el, line, link, number, plural, size } from "./text.js";
-import { empty, note, table } from "./widgets.js";
+import { bytesOf, el, keyText, link, number, plural, size } from "./text.js";
+import { empty, label, note, table } from "./widgets.js";
 
 /** The gateways' own keys, which no client can read. */
 const RESERVED = "\xff".repeat(32);
@@ -11,7 +11,7 @@ const bytes = part => part.currentBytes + part.historyBytes;
 
 function folders(prefix) {
   const names = prefix.match(/.[^/]*\/?/gs) ?? [];
-  const step = (name, index) => el("a", { href: link("usage", names.slice(0, index + 1).join("")) }, line(name));
+  const step = (name, index) => el("a", { href: link("usage", names.slice(0, index + 1).join("")) }, keyText(name));
   return el("p", { class: "folders" }, el("a", { href: link("usage") }, "All keys"), names.map(step));
 }
 
@@ -19,7 +19,7 @@ function name(key, parent) {
   if (key.startsWith(RESERVED)) {
     return note("Gateway users and metadata");
   }
-  return el("a", { href: link(key.endsWith("/") && key !== parent ? "usage" : "keys", key) }, line(key, 200));
+  return el("a", { href: link(key.endsWith("/") && key !== parent ? "usage" : "keys", key) }, label(keyText(key)));
 }
 
 async function list(visit) {

@@ -1,7 +1,7 @@
 // The watch page: live events.
 
 import { Failure, stream } from "./api.js";
-import { bytesOf, el, line, link, number, textOf } from "./text.js";
+import { el, keyOf, keyText, line, link, number } from "./text.js";
 
 /** Older events are dropped, so that the page can stay open for days. */
 const EVENTS_MAX = 200;
@@ -16,11 +16,16 @@ function endOf(prefix) {
   return kept === "" ? "\0" : kept.slice(0, -1) + String.fromCharCode(kept.charCodeAt(kept.length - 1) + 1);
 }
 
+const after = revision => String(BigInt(revision) + 1n);
+
 function kind({ type, kv }) {
   return type === "DELETE" ? "deleted" : kv.version === "1" ? "created" : "changed";
 }
 
 function row(event) {
+  if (event.gapUntil) {
+    return el("li", { class: "gap" }, `Changes up to revision ${number(event.gapUntil)} were compacted, and may be missing here.`);
+  }
   const key = atob(event.kv.key);
   const value = atob(event.kv.value ?? "");
   // Links a deleted key to its last version.
@@ -30,7 +35,7 @@ function row(event) {
     {},
     el("time", {}, TIME.format(event.seen)),
     el("span", { class: `kind ${kind(event)}` }, kind(event)),
-    el("a", { href: link("keys", key, revision) }, line(key)),
+    el("a", { href: link("keys", key, revision) }, keyText(key)),
     el("code", {}, line(value, PREVIEW_BYTES)),
   );
 }
@@ -44,12 +49,13 @@ export function watch() {
     autocomplete: "off",
     spellcheck: "false",
   });
-  const pause = el("button", { type: "button", class: "quiet", onclick: toggle });
+  const pause = el("button", { type: "button", class: "quiet", onclick: toggle }, "Pause");
   const note = el("p", { class: "note", role: "status" });
   const list = el("ol", { class: "events" });
   const element = el("div", { class: "watch" }, el("form", { class: "bar", onsubmit: go }, path, pause), note, list);
   let prefix = "";
   let ending; // Aborts the current stream.
+  let next; // The first revision that has not been received.
   let count = 0;
   let waiting = []; // Events that are not rendered yet.
   let isPaused = false;
@@ -57,7 +63,7 @@ export function watch() {
 
   function go(event) {
     event.preventDefault();
-    location.hash = link("watch", bytesOf(path.value));
+    location.hash = link("watch", keyOf(path.value));
   }
 
   function toggle() {
@@ -86,7 +92,7 @@ export function watch() {
 
   function take(events) {
     const seen = new Date();
-    count += events.length;
+    count += events.filter(event => !event.gapUntil).length;
     waiting = [...waiting, ...events.map(event => ({ ...event, seen }))].slice(-EVENTS_MAX);
     if (!isDrawing && events.length > 0) {
       isDrawing = true;
@@ -94,24 +100,27 @@ export function watch() {
     }
   }
 
-  /** Resumes from the last event after a disconnect. */
+  /** Delivers all changes from `next` on, or marks those that are lost. */
   async function follow(signal) {
-    let next;
     while (!signal.aborted) {
       try {
         const request = { key: btoa(prefix || "\0"), range_end: btoa(endOf(prefix)), start_revision: next };
         for await (const answer of stream("watch", { create_request: request }, signal)) {
-          if (answer.canceled) {
-            const isCompacted = answer.compact_revision !== undefined;
-            next = isCompacted ? answer.compact_revision : next;
-            throw new Failure(isCompacted ? "some changes were compacted and are missing" : answer.cancel_reason);
+          if (answer.compact_revision) {
+            next = answer.compact_revision;
+            take([{ gapUntil: next }]);
+            break;
           }
-          const following = String(BigInt(answer.header.revision) + 1n);
-          // Missed events are still delivered after the watch is recreated.
-          next = answer.created ? (next ?? following) : following;
-          take(answer.events ?? []);
+          if (answer.canceled) {
+            throw new Failure(answer.cancel_reason);
+          }
           if (answer.created) {
+            next ??= after(answer.header.revision);
             draw();
+          } else if (answer.events) {
+            // The header is ahead of the events while the watch catches up.
+            next = after(answer.events.at(-1).kv.mod_revision);
+            take(answer.events);
           }
         }
       } catch (failure) {
@@ -127,29 +136,36 @@ export function watch() {
     }
   }
 
-  function hide() {
+  function disconnect() {
     ending?.abort();
     ending = undefined;
   }
 
-  function show(key) {
-    if (ending && key === prefix) {
-      return;
+  /** Only a page that is being viewed takes one of the browser's few connections. */
+  function connectIfVisible() {
+    if (document.hidden || !element.isConnected) {
+      disconnect();
+    } else if (!ending) {
+      note.textContent = "Connecting …";
+      ending = new AbortController();
+      follow(ending.signal);
     }
-    hide();
-    if (key !== prefix) {
-      list.replaceChildren();
-      count = 0;
-      waiting = [];
-    }
-    prefix = key;
-    path.value = textOf(key) ?? line(key);
-    isPaused = false;
-    note.textContent = "Connecting …";
-    pause.textContent = "Pause";
-    ending = new AbortController();
-    follow(ending.signal);
   }
 
-  return { element, show, hide };
+  function show(key) {
+    if (key !== prefix) {
+      disconnect();
+      list.replaceChildren();
+      next = undefined;
+      count = 0;
+      waiting = [];
+      isPaused = false;
+    }
+    prefix = key;
+    path.value = keyText(key);
+    connectIfVisible();
+  }
+
+  document.addEventListener("visibilitychange", connectIfVisible);
+  return { element, show, hide: disconnect };
 }

@@ -1,7 +1,7 @@
 // What the application's pages are built from.
 
 import { queryOf, session } from "./api.js";
-import { bytesOf, duration, el, line, link, parseLink, visible } from "./text.js";
+import { blanksEscaped, bytesOf, duration, el, line, link, parseLink, visible } from "./text.js";
 
 export const MASK = "******";
 const NAME_LENGTH_MAX = 200;
@@ -9,7 +9,7 @@ const VALUE_BYTES_MAX = 1024;
 
 /** A name on one line, with invisible characters escaped. */
 export const label = text =>
-  visible(text.slice(0, NAME_LENGTH_MAX)).replaceAll("\n", "\\n") + (text.length > NAME_LENGTH_MAX ? "…" : "");
+  blanksEscaped(visible(text.slice(0, NAME_LENGTH_MAX)).replaceAll("\n", "\\n")) + (text.length > NAME_LENGTH_MAX ? "…" : "");
 
 /** A link stays in the namespace of the current page, unless `parameters` has another. */
 export const withQuery = (url, parameters) =>
