@@ -53,8 +53,13 @@ class QuorumBrowserTest extends BrowserFixture {
     try (TestCluster cluster = TestCluster.open()) {
       TestMember member = cluster.leader();
       served.close();
+      try (EtcdGateway patient =
+          EtcdGateway.open(member.store(), GatewayConfig.builder().listen("127.0.0.1:0").build())) {
+        var channel = Served.channel(patient);
+        Login.enable(channel);
+        channel.shutdownNow();
+      }
       served = Served.open(member.store(), QuorumBrowserTest::impatient);
-      Login.enable(served.channel());
       go("#/");
       browser.awaitText("dialog", "Log in");
       cluster.members().stream().filter(one -> !one.equals(member)).forEach(TestMember::stop);

@@ -143,6 +143,10 @@ export function entry() {
       question.seen = result.newest?.mod_revision ?? NONE;
       parts = content(key, revision, result);
     } catch (failure) {
+      // Only other failures may end without a change of the key.
+      if (failure.isDenied || isCompacted(failure)) {
+        question.seen = (await revisionOf(key).catch(() => NONE)) ?? NONE;
+      }
       // A role may cover keys in a folder, but not the key that has the folder's name.
       const isFolder = failure.isDenied && key.endsWith("/");
       parts = isFolder ? content(key, revision, {}) : [...path(key), el("p", { class: "problem" }, failure.message)];

@@ -53,8 +53,11 @@ export function keys() {
 
   async function go(event) {
     event.preventDefault();
-    location.hash = link("keys", await completed(keyOf(path.value)));
-    chosen.refresh();
+    const key = await completed(keyOf(path.value));
+    if (element.isConnected) {
+      location.hash = link("keys", key);
+      chosen.refresh();
+    }
   }
 
   /** A link to the current URL causes no navigation. */

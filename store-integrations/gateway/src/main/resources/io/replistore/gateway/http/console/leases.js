@@ -54,7 +54,9 @@ export function leases() {
     event.preventDefault();
     const key = keyOf(lookup.value.trim());
     const found = key && (await get(key).catch(() => undefined));
-    location.hash = link("leases", found?.lease ? leaseId(found.lease) : key);
+    if (element.isConnected) {
+      location.hash = link("leases", found?.lease ? leaseId(found.lease) : key);
+    }
   }
 
   function showMore() {

@@ -7,6 +7,9 @@ import { el, keyText, link } from "./text.js";
 /** A refresh that finds more new rows than this leaves a gap for the rest. */
 const NEW_ROWS_MAX = 100;
 
+/** Each refresh reads all rows, so beyond this number the new keys of a folder go into a gap. */
+const GROWING_ROWS_MAX = 1000;
+
 /** The key, or the folder below `prefix` that holds it; a name has at least one byte. */
 function nodeOf(key, prefix) {
   const slash = key.indexOf("/", prefix.length + 1);
@@ -87,7 +90,7 @@ class Branch {
   async update(from, until) {
     const isInside = key => key !== undefined && key >= from && (until === undefined || key < until);
     const inside = () => this.rows().filter(row => isInside(row.node));
-    const countMax = inside().length + NEW_ROWS_MAX;
+    const countMax = inside().length + (inside().length < GROWING_ROWS_MAX ? NEW_ROWS_MAX : 0);
     const missing = new Set();
     let next = from;
     while (isInside(next) && missing.size < countMax) {
