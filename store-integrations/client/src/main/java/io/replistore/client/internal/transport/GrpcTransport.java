@@ -1,6 +1,5 @@
 package io.replistore.client.internal.transport;
 
-import io.replistore.api.internal.GrpcNetty;
 import io.replistore.core.internal.common.threads.ListenerCall;
 import io.replistore.core.internal.common.threads.Tasks;
 import io.replistore.core.internal.common.util.DaemonThreadFactory;
@@ -37,10 +36,6 @@ import javax.net.ssl.SSLContext;
 
 /** gRPC over TCP, on one event loop. */
 public final class GrpcTransport implements Transport {
-  static {
-    GrpcNetty.configure();
-  }
-
   private static final ApplicationProtocolConfig HTTP_2 =
       new ApplicationProtocolConfig(
           Protocol.ALPN,
