@@ -2,6 +2,7 @@ package io.replistore.gateway.port;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.error.AddressInUseException;
+import io.replistore.api.internal.GrpcNetty;
 import io.replistore.api.internal.MonitoringExtensions;
 import io.replistore.gateway.GatewayConfig;
 import io.replistore.gateway.GatewayLimits;
@@ -27,6 +28,7 @@ import io.replistore.gateway.service.flow.ConnectionResources;
 import io.replistore.gateway.service.flow.UploadLimits;
 import io.replistore.gateway.shaded.grpc.Server;
 import io.replistore.gateway.shaded.grpc.netty.NettyServerBuilder;
+import io.replistore.gateway.shaded.netty.util.concurrent.FastThreadLocal;
 import io.replistore.gateway.shaded.netty.util.internal.PlatformDependent;
 import io.replistore.gateway.translate.EtcdIds;
 import java.io.IOException;
@@ -146,6 +148,7 @@ public final class GatewayServer implements AutoCloseable {
 
   /** With {@code awaitsRoot}, no client has access until authentication has been enabled. */
   static GatewayServer open(ReplicatedStore store, GatewayConfig config, boolean awaitsRoot) {
+    GrpcNetty.configure();
     // Validate the configuration before anything is opened.
     List<ListenEndpoint> listeners = ListenAddresses.of(config);
     OriginCheck originCheck =
@@ -156,7 +159,16 @@ public final class GatewayServer implements AutoCloseable {
       return new GatewayServer(store, config, listeners, originCheck, awaitsRoot);
     } catch (IOException e) {
       throw new AddressInUseException(String.join(", ", config.addresses()));
+    } finally {
+      releaseCallingThread();
     }
+  }
+
+  /**
+   * Netty's thread-locals would retain the class loader for as long as the caller's thread lives.
+   */
+  private static void releaseCallingThread() {
+    FastThreadLocal.removeAll();
   }
 
   private static ConnectionResources.Factory accounts(GatewayLimits limits) {
@@ -241,6 +253,7 @@ public final class GatewayServer implements AutoCloseable {
       isInterrupted = true;
     }
     core.close();
+    releaseCallingThread();
     if (isInterrupted) {
       Thread.currentThread().interrupt();
     }

@@ -14,7 +14,12 @@ final class GrpcLog {
 
   private GrpcLog() {}
 
-  /** A client that cancels during a response is not an error, and needs no stack trace. */
+  /**
+   * A client that cancels during a response is not an error, and needs no stack trace.
+   *
+   * <p>The filter outlasts the gateway, because all class loaders share the logger, and another
+   * application's gateway may still need the escaping. The next gateway replaces the filter.
+   */
   static void suppressClosedStreams() {
     STREAMS.setFilter(GrpcLog::admit);
   }

@@ -1,5 +1,6 @@
 package io.replistore.client.internal.transport;
 
+import io.replistore.api.internal.GrpcNetty;
 import io.replistore.core.internal.common.threads.ListenerCall;
 import io.replistore.core.internal.common.threads.Tasks;
 import io.replistore.core.internal.common.util.DaemonThreadFactory;
@@ -25,7 +26,6 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Timer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
@@ -36,6 +36,10 @@ import javax.net.ssl.SSLContext;
 
 /** gRPC over TCP, on one event loop. */
 public final class GrpcTransport implements Transport {
+  static {
+    GrpcNetty.configure();
+  }
+
   private static final ApplicationProtocolConfig HTTP_2 =
       new ApplicationProtocolConfig(
           Protocol.ALPN,
