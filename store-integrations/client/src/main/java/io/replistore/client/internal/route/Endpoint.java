@@ -1,23 +1,20 @@
 package io.replistore.client.internal.route;
 
+import io.replistore.client.internal.route.Prober.Probe;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.internal.ExtensionNames;
-import io.replistore.api.kv.TxnRequest;
 import io.replistore.client.internal.transport.Address;
 import io.replistore.client.internal.transport.CallFailure;
 import io.replistore.client.internal.transport.Connection;
 import io.replistore.client.internal.transport.Rejection;
 import io.replistore.client.internal.transport.Transport;
-import io.replistore.client.internal.wire.Requests;
 import io.replistore.core.internal.common.time.Backoff;
 import io.replistore.core.internal.common.util.Futures;
 import io.replistore.core.time.Ticker;
 import io.replistore.gateway.shaded.etcd.HeaderPb.ResponseHeader;
-import io.replistore.gateway.shaded.etcd.KVGrpc;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,18 +24,8 @@ import java.util.function.BooleanSupplier;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One address, with its connection and the results of its probes. Only used on the loop.
- *
- * <p>The probe is an empty transaction: it needs no permission, fails without a leader, and returns
- * the revision. Unlike an HTTP/2 ping, it finds a server that is up but cannot serve.
- */
+/** One address, with its connection and the results of its probes. Only used on the loop. */
 public final class Endpoint {
-  private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
-
-  /** The first probe includes the TCP and TLS handshakes. */
-  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
-
   /** After so many probes without a response, it is unusable. */
   private static final int MISSES_UNUSABLE = 2;
 
@@ -48,17 +35,6 @@ public final class Endpoint {
   /** Receiving this much during a probe explains its delay. Small responses prove no leader. */
   private static final int DOWNLOAD_BYTES_MIN = 4 << 10;
 
-  private static final Map<String, String> PROBE_EXTENSIONS =
-      Map.of(
-          ExtensionNames.TICKET,
-          "1",
-          ExtensionNames.STOPPING,
-          "1",
-          ExtensionNames.UNREADY,
-          "1",
-          ExtensionNames.SLOW,
-          "1");
-
   /** What its last probes have shown. The names are those of {@code LocalHealth}. */
   public enum State {
     SERVING,
@@ -66,14 +42,6 @@ public final class Endpoint {
     NO_QUORUM,
     UNREACHABLE
   }
-
-  private record Probe(
-      ResponseHeader header,
-      @Nullable Ticket ticket,
-      String namespace,
-      boolean isStopping,
-      boolean isUnready,
-      boolean isSlow) {}
 
   /** Is notified of results. */
   interface Observer {
@@ -97,6 +65,7 @@ public final class Endpoint {
   private final Position position;
   private final Observer observer;
   private final Backoff backoff = new Backoff(Duration.ofMillis(50), Duration.ofSeconds(2));
+  private final Prober prober;
   private final Redialer redialer;
   private final List<Link> draining = new ArrayList<>();
 
@@ -120,12 +89,6 @@ public final class Endpoint {
   private String namespace = "";
   private ClusterIdentity cluster = ClusterIdentity.NONE;
 
-  /**
-   * Follows the latency, or the clients of an overloaded server would add to its load by
-   * reconnecting.
-   */
-  private Duration probeTimeout = PROBE_TIMEOUT;
-
   private int misses;
   private int timeouts;
   private long responses;
@@ -144,6 +107,7 @@ public final class Endpoint {
     this.login = login;
     this.position = position;
     this.observer = observer;
+    this.prober = new Prober(transport, login);
     this.redialer = new Redialer(transport.loop(), new Replacement());
   }
 
@@ -304,7 +268,7 @@ public final class Endpoint {
     Connection known = link == null ? null : link.connection();
     BooleanSupplier hasServed = servesFromNow(known);
     CompletableFuture<Void> probed =
-        known == null ? connect().thenCompose(this::probeFirst) : probe(known, probeTimeout);
+        known == null ? connect().thenCompose(this::probeFirst) : probe(known, prober.timeout());
     Object identity = new Object();
     probing = identity;
     var _ =
@@ -345,7 +309,7 @@ public final class Endpoint {
       return CompletableFuture.completedFuture(null);
     }
     link = new Link(fresh, transport.loop());
-    return probe(fresh, CONNECT_TIMEOUT);
+    return probe(fresh, Prober.CONNECT_TIMEOUT);
   }
 
   /** Proxies end healthy connections routinely, so only a failure to reconnect is an outage. */
@@ -358,8 +322,8 @@ public final class Endpoint {
     drain(false);
     if (wasServing) {
       probing = null;
-      reconnection = transport.loop().schedule(PROBE_TIMEOUT, giveUp);
-      redialer.restartAfter(PROBE_TIMEOUT.dividedBy(2));
+      reconnection = transport.loop().schedule(Prober.PROBE_TIMEOUT, giveUp);
+      redialer.restartAfter(Prober.PROBE_TIMEOUT.dividedBy(2));
       observer.onChanged(this);
     } else {
       giveUp.run();
@@ -373,7 +337,7 @@ public final class Endpoint {
     }
     String token = login.token();
     Position.Floor floor = position.floor();
-    CompletableFuture<Probe> first = send(over, false, timeout);
+    CompletableFuture<Probe> first = prober.send(over, false, timeout);
     return first
         .whenComplete((probe, error) -> recordCluster(error))
         .handle((probe, error) -> needsSecondProbe(error, token))
@@ -413,36 +377,8 @@ public final class Endpoint {
 
   private CompletableFuture<Void> probeOnce(Connection over, boolean isLinearizable) {
     Position.Floor floor = position.floor();
-    return send(over, isLinearizable, probeTimeout)
+    return prober.send(over, isLinearizable, prober.timeout())
         .thenCompose(probe -> accept(over, probe, floor, isLinearizable));
-  }
-
-  private CompletableFuture<Probe> send(Connection over, boolean isLinearizable, Duration timeout) {
-    Map<String, String> replies = new HashMap<>();
-    long sentNanos = transport.loop().nanos();
-    return over.call(
-            KVGrpc.getTxnMethod(),
-            Requests.txn(TxnRequest.when(), !isLinearizable),
-            new Connection.Headers(true, login.token(), timeout, PROBE_EXTENSIONS),
-            replies::putAll)
-        .whenComplete((response, error) -> {
-          if (error == null || CallFailure.rejectionOf(error).needsLogin()) {
-            adaptTimeout(transport.loop().nanos() - sentNanos);
-          }
-        })
-        .thenApply(response ->
-            new Probe(
-                response.getHeader(),
-                Ticket.in(replies),
-                replies.getOrDefault(ExtensionNames.NAMESPACE, ""),
-                replies.containsKey(ExtensionNames.STOPPING),
-                replies.containsKey(ExtensionNames.UNREADY),
-                replies.containsKey(ExtensionNames.SLOW)));
-  }
-
-  private void adaptTimeout(long latencyNanos) {
-    long nanos = Math.max(PROBE_TIMEOUT.toNanos(), 4 * latencyNanos);
-    probeTimeout = Duration.ofNanos(Math.min(nanos, CONNECT_TIMEOUT.toNanos()));
   }
 
   private CompletableFuture<Void> accept(
@@ -542,11 +478,7 @@ public final class Endpoint {
 
     @Override
     public CompletableFuture<Boolean> serves(Connection candidate) {
-      return send(candidate, false, CONNECT_TIMEOUT)
-          .handle((probe, error) ->
-              error == null
-                  ? !probe.isStopping() && !probe.isUnready()
-                  : CallFailure.rejectionOf(error).needsLogin());
+      return prober.serves(candidate);
     }
 
     @Override
