@@ -1,5 +1,6 @@
 package io.replistore.raft.internal;
 
+import io.replistore.raft.internal.control.repair.Repairability;
 import io.replistore.api.backup.BackupTarget;
 import io.replistore.api.cluster.Alarm;
 import io.replistore.api.cluster.MemberId;
@@ -162,7 +163,7 @@ final class MemberStore implements Supervisor.Member, Host, AutoCloseable {
       sessions.ifPresent(recorded -> recorded.forEachInherited(store::revokeOrphanedSession));
     } catch (CorruptionException e) {
       closer.run();
-      throw Supervisor.withRemedy(e, config);
+      throw Repairability.withRemedy(e, config);
     } catch (RuntimeException | Error e) {
       closer.run();
       throw e;

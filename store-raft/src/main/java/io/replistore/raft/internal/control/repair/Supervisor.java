@@ -53,19 +53,7 @@ public final class Supervisor implements AutoCloseable {
 
   private static final Duration SPACE_POLL_MAX = Duration.ofSeconds(16);
 
-  private static final String REMEDY =
-      "if a majority of the voters is healthy without this member, move its data directory aside"
-          + " and restart it with an empty one; otherwise restore a backup or recover the cluster";
-
-  /** Initial members that are too few for a repair may be enough to bootstrap a cluster. */
-  private static final String REMEDY_WITH_FEW_PEERS =
-      "if the cluster has three or more voters, restart this member with all of them in peers and"
-          + " with selfRepair on, and it repairs itself; otherwise restore a backup or recover the"
-          + " cluster. Do not just empty its data directory: with these peers it could bootstrap a"
-          + " new cluster";
-
   private final RaftStoreConfig config;
-  private final boolean isEnabled;
   private final boolean mayRecover;
   private final Lifecycle lifecycle;
   private final LocalState state;
@@ -74,10 +62,7 @@ public final class Supervisor implements AutoCloseable {
   private final CompletableFuture<Void> started = new CompletableFuture<>();
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
   private final ReentrantLock restarting = new ReentrantLock();
-  private final RepairHistory history;
-
-  /** The voters as a leader has last reported them during this suspension; otherwise empty. */
-  private volatile List<MemberId> reportedVoters = List.of();
+  private final Repairability repairability;
 
   // Only used by the thread.
   private long epoch;
@@ -141,21 +126,10 @@ public final class Supervisor implements AutoCloseable {
     this.mayRecover = mayRecover;
     this.lifecycle = lifecycle;
     this.config = config;
-    this.isEnabled = isEnabled;
     this.state = state;
     this.member = member;
-    history = new RepairHistory(config.dataDirectory(), state.ticker());
-    if (isEnabled) {
-      history.load();
-    }
+    repairability = new Repairability(config, isEnabled, state.ticker(), member::voters);
     thread = DaemonThreads.pool("replistore-" + config.self() + "-repair", 1);
-  }
-
-  /** {@code damage}, with the remedy in its message. */
-  public static CorruptionException withRemedy(CorruptionException damage, RaftStoreConfig config) {
-    List<MemberId> peers = List.copyOf(config.peers().keySet());
-    boolean areTooFew = !peers.isEmpty() && !RepairPolicy.isPossible(config.self(), peers);
-    return damage.withRemedy(areTooFew ? REMEDY_WITH_FEW_PEERS : REMEDY);
   }
 
   /**
@@ -168,12 +142,12 @@ public final class Supervisor implements AutoCloseable {
     if (isExcluded) {
       stop(Event.ABORT, cause);
     } else if (cause instanceof CorruptionException damage) {
-      if (mayRepair()) {
-        suspendAfterFailure(Event.DAMAGE, withRemedy(damage, config));
+      if (repairability.mayRepair()) {
+        suspendAfterFailure(Event.DAMAGE, Repairability.withRemedy(damage, config));
       } else if (mayRecover && !started.isDone()) {
-        suspendAfterFailure(Event.DAMAGE, unrepairable(damage));
+        suspendAfterFailure(Event.DAMAGE, repairability.unrepairable(damage));
       } else if (lifecycle.isActive()) {
-        stop(Event.FAIL, unrepairable(damage));
+        stop(Event.FAIL, repairability.unrepairable(damage));
       }
     } else if (FreeSpace.isFullDisk(cause, config.dataDirectory())) {
       suspendAfterFailure(Event.FILL_DISK, cause);
@@ -191,24 +165,11 @@ public final class Supervisor implements AutoCloseable {
     onStopped();
   }
 
-  /** Also logs the limit, because the exception may have a remedy already. */
-  private CorruptionException unrepairable(CorruptionException damage) {
-    if (!history.isAtLimit()) {
-      return withRemedy(damage, config);
-    }
-    log.error(
-        "repair is rejected: {} store={} member={}",
-        history.remedy(),
-        config.clusterName(),
-        config.self());
-    return damage.withRemedy(history.remedy());
-  }
-
   /**
    * The cluster has moved on without this directory. Returns whether the member will repair itself.
    */
   public boolean onObsolete(MemberRemovedException removal) {
-    boolean repairs = mayRepair();
+    boolean repairs = repairability.mayRepair();
     if (repairs) {
       suspendAfterFailure(Event.REPLACE, removal);
     }
@@ -254,33 +215,13 @@ public final class Supervisor implements AutoCloseable {
   }
 
   /**
-   * The table may be old or lost, so only the other voters know how many they are. A sole voter may
-   * have acknowledged writes by itself.
-   */
-  private boolean mayRepair() {
-    return isEnabled && !history.isAtLimit() && !member.voters().equals(List.of(config.self()));
-  }
-
-  /**
-   * Whether waiting is useful. A member that joins by discovery may know no voter. No leader can
-   * report a third voter while that voter is down, so the configured number counts too.
-   */
-  private boolean mayHaveHealthyMajority() {
-    List<MemberId> voters = member.voters();
-    return voters.isEmpty()
-        || config.voters().orElse(0) >= 3
-        || RepairPolicy.isPossible(config.self(), voters)
-        || RepairPolicy.isPossible(config.self(), reportedVoters);
-  }
-
-  /**
    * Carries out {@code recovery}, and starts supervising. A member that is suspended by now gets
    * one request timeout, so that an application that exits on its first failed request cannot
    * prevent the repair forever. One of two voters then throws, unless a leader has reported more.
    */
   public void start(Optional<Runnable> recovery) {
     recovery.ifPresent(this::recover);
-    if (mayRecover && !mayRepair()) {
+    if (mayRecover && !repairability.mayRepair()) {
       throwIfDamaged();
     }
     started.complete(null);
@@ -291,7 +232,7 @@ public final class Supervisor implements AutoCloseable {
           state.ticker().schedule(config.requestTimeout(), () -> over.complete(null));
       over.join();
       timer.cancel();
-      if (!mayHaveHealthyMajority()) {
+      if (!repairability.mayHaveHealthyMajority()) {
         throwIfDamaged();
       }
     }
@@ -334,7 +275,7 @@ public final class Supervisor implements AutoCloseable {
           StoreException.unexpected(isRepair ? "the repair failed" : "reopening failed", e);
       stop(
           Event.ABORT,
-          failure instanceof CorruptionException damage ? withRemedy(damage, config) : failure);
+          failure instanceof CorruptionException damage ? Repairability.withRemedy(damage, config) : failure);
     }
   }
 
@@ -380,10 +321,10 @@ public final class Supervisor implements AutoCloseable {
 
   /** Returns the reports that permit the repair; empty if it was cancelled. */
   private Optional<PeerReports> awaitTurn() {
-    if (!isEnabled) {
+    if (!repairability.isEnabled()) {
       throwIfDamaged(); // It was kept open for a recovery, and found just as the start ended.
     }
-    reportedVoters = List.of();
+    repairability.setReportedVoters(List.of());
     long stopped = state.ticker().nanos();
     long yielding = stopped;
     String logged = "";
@@ -393,7 +334,7 @@ public final class Supervisor implements AutoCloseable {
       if (survey.isEmpty()) {
         continue;
       }
-      survey.get().leadersView().ifPresent(view -> reportedVoters = RepairPolicy.voters(view));
+      survey.get().leadersView().map(RepairPolicy::voters).ifPresent(repairability::setReportedVoters);
       Decision decision =
           RepairPolicy.decide(
               new Observation(
@@ -426,7 +367,7 @@ public final class Supervisor implements AutoCloseable {
   /** Waiting is futile if no leader has disproved a table that rules out a repair. */
   private void onOverdue() {
     StoreException cause = lifecycle.availability().failure();
-    if (cause != null && !mayHaveHealthyMajority()) {
+    if (cause != null && !repairability.mayHaveHealthyMajority()) {
       stop(Event.ABORT, cause);
     } else {
       lifecycle.fire(Event.OVERDUE);
@@ -453,7 +394,7 @@ public final class Supervisor implements AutoCloseable {
           reports.leadersView().map(Supervisor::newestRevision).orElse(0L), reports.clusterId());
       // Counted last: until it is closed, a replaced incarnation keeps reporting the same
       // failure.
-      history.add();
+      repairability.countRepair();
     });
   }
 
