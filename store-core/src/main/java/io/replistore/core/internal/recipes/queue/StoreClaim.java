@@ -36,7 +36,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** An item that a consumer has claimed. */
@@ -416,7 +415,7 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
   boolean releaseIfOverLimit() {
     boolean isOver = charged() > storage.options().deliveriesMax();
     if (isOver) {
-      end(toDeadLetters(before().count(), before().isReleased() ? "" : NOT_RELEASED), true);
+      end(releases().toDeadLetters(before().count(), before().isReleased() ? "" : NOT_RELEASED), true);
     }
     return isOver;
   }
@@ -452,51 +451,19 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
     if (state().phase() == Phase.HELD) {
       end(
           next.charged() >= storage.options().deliveriesMax()
-              ? toDeadLetters(deliveries(), error)
-              : toQueue(next.releasedUntil(dueMillis)),
+              ? releases().toDeadLetters(deliveries(), error)
+              : releases().toQueue(next.releasedUntil(dueMillis)),
           waits);
     }
   }
 
   /** Returns an item that no handler has seen, so that this claim is no delivery. */
   void giveBack() {
-    end(toQueue(before()), true);
+    end(releases().toQueue(before()), true);
   }
 
-  private Write toQueue(Deliveries next) {
-    Op delete = Op.delete(storage.keys().claim(id()));
-    List<Op> ops = List.of(Op.put(storage.keys().item(id()), next.toBytes()), delete);
-    boolean isDelayed = next.notBeforeMillis() > storage.ticker().epochMillis();
-    return write(ops, isDelayed ? ops : List.of(delete), result -> untrack());
-  }
-
-  private Write toDeadLetters(long deliveries, String error) {
-    DeadLetterRecord record =
-        DeadLetterRecord.of(
-            deliveries, storage.ticker().epochMillis(), error, storage.order().prefix(id()));
-    return write(
-        storage.deadLettering(id(), value(), Deliveries.of(record).toBytes()),
-        storage.deadLettering(id(), value(), Bytes.empty()),
-        this::onDeadLettered);
-  }
-
-  private Write write(List<Op> ops, List<Op> bare, Consumer<TxnResult> onResponse) {
-    TxnRequest guarded = TxnRequest.when(isClaimed());
-    return new Write(session, since(), guarded.then(ops), guarded.then(bare), onResponse);
-  }
-
-  private void onDeadLettered(TxnResult result) {
-    Runnable warn =
-        () ->
-            log.warn(
-                "queue '{}': moved the item added at revision {} to the dead-letter queue; deliveriesMax: {}",
-                storage.printableName(),
-                added().value(),
-                storage.options().deliveriesMax());
-    if (result.succeeded()) {
-      session.context().events().report(RecipeEvent.DEAD_LETTER, warn);
-    }
-    untrack();
+  private ReleaseWrites releases() {
+    return new ReleaseWrites(storage, session, item(), value(), since(), isClaimed(), this::untrack);
   }
 
   private void end(Write release, boolean waits) {
