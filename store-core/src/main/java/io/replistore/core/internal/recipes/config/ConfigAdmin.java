@@ -87,7 +87,7 @@ public record ConfigAdmin(AdminScope scope) {
     List<StoreConfig<?>> views = withPrefix(all, keys.prefix());
     List<Revision> valid = new ArrayList<>();
     for (StoreConfig<?> view : views) {
-      view.inEffect(history).ifPresent(valid::add);
+      view.status().inEffect(history).ifPresent(valid::add);
     }
     return Optional.of(
         new ConfigStatus(
@@ -98,7 +98,7 @@ public record ConfigAdmin(AdminScope scope) {
                 : valid.stream().min(Comparator.naturalOrder()),
             views.stream()
                 .flatMap(view ->
-                    view.rejections().stream()
+                    view.status().rejections().stream()
                         .map(why -> RejectionText.of(why.cause()))
                         .reduce((first, second) -> first + "; " + second)
                         .stream())

@@ -73,7 +73,7 @@ record ConfigEditor(
         checkSeen(history);
       }
       ConfigContent result = now.with(change.edits);
-      views.forEach(view -> view.validate(result));
+      views.forEach(view -> view.evaluator().validate(result));
       return change.edits.isEmpty()
           ? Optional.of(AdminOutcome.ofConfig(keys.prefix(), history.latest(), false))
           : commit(change).map(made -> AdminOutcome.ofConfig(keys.prefix(), made, true));

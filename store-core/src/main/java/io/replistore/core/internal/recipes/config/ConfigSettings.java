@@ -58,7 +58,7 @@ record ConfigSettings(StoredValues now) {
   }
 
   private Map<String, ConfigSetting> of(StoreConfig<?> view) {
-    StoreConfig.Reading reading = view.reading();
+    ViewStatus.Reading reading = view.status().reading();
     Map<String, ConfigSetting> settings = new HashMap<>();
     for (ConfigSetting used : reading.settings()) {
       Optional<String> name = ownName(view, used.name());

@@ -56,7 +56,7 @@ public final class OpenConfigViews {
   public Optional<String> maskedReason(Bytes prefix) {
     return open.keySet().stream()
         .filter(view -> view.prefix().equals(prefix))
-        .flatMap(view -> view.reason().stream())
+        .flatMap(view -> view.status().reason().stream())
         .findFirst();
   }
 
@@ -65,7 +65,7 @@ public final class OpenConfigViews {
     SortedMap<Bytes, ConfigRejection> rejections = new TreeMap<>();
     open.keySet()
         .forEach(view ->
-            view.rejections().stream()
+            view.status().rejections().stream()
                 .findFirst()
                 .ifPresent(why -> rejections.put(view.prefix(), why)));
     return Collections.unmodifiableMap(rejections);

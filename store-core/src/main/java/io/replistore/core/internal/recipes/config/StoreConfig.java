@@ -2,10 +2,8 @@ package io.replistore.core.internal.recipes.config;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
-import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
-import io.replistore.api.admin.ConfigSetting;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.api.config.ConfigEdit;
 import io.replistore.api.config.ConfigListener;
@@ -14,13 +12,9 @@ import io.replistore.api.config.ConfigReader;
 import io.replistore.api.config.ConfigRejection;
 import io.replistore.api.config.ConfigVersion;
 import io.replistore.api.config.ConfigView;
-import io.replistore.api.error.ConfigRejectedException;
 import io.replistore.api.error.InvalidArgumentException;
-import io.replistore.api.error.LimitExceededException;
-import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
-import io.replistore.api.internal.InvalidChange;
 import io.replistore.api.internal.LocalData;
 import io.replistore.api.internal.Log;
 import io.replistore.api.kv.RangeResult;
@@ -42,7 +36,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,10 +52,9 @@ public final class StoreConfig<T> implements ConfigView<T> {
   private static final Revision EMPTY_STORE = Revision.of(1);
 
   private final Bytes prefix;
-  private final ConfigReader<T> reader;
+  private final ConfigEvaluator<T> evaluator;
   private final ConfigUpdater<T> updater;
-
-  private final LastValid<T> lastValid;
+  private final ViewStatus<T> status;
   private final OpenConfigViews monitored;
   private final ConfigListeners<T> listeners;
   private final ReplicatedStore store;
@@ -92,12 +84,6 @@ public final class StoreConfig<T> implements ConfigView<T> {
   /** Whether the application has named the prefix without its final slash. */
   private volatile boolean isSlashAppended;
 
-  /** Null if the application uses each version as soon as the view accepts it. */
-  private volatile @Nullable Use<T> use;
-
-  private record Use<T>(
-      ConfigVersion<T> version, boolean isBehind, @Nullable ConfigRejection rejection) {}
-
   /**
    * Reads the configuration from the data of this member, and starts following its changes.
    *
@@ -114,9 +100,9 @@ public final class StoreConfig<T> implements ConfigView<T> {
     this.prefix = prefix;
     this.scope = sessions.store();
     this.options = options;
-    this.reader = Objects.requireNonNull(reader, "reader");
+    Objects.requireNonNull(reader, "reader");
     this.callbacks = context.async().threads();
-    this.lastValid = new LastValid<>(store.kv(), new HistoryKeys(prefix), reader);
+    this.evaluator = new ConfigEvaluator<>(prefix, reader, new LastValid<>(store.kv(), new HistoryKeys(prefix), reader));
     this.monitored = OpenConfigViews.of(sessions);
     KeyRange range = KeyRange.prefix(prefix);
     this.store = store;
@@ -130,12 +116,13 @@ public final class StoreConfig<T> implements ConfigView<T> {
     readLocal();
     if (source == LocalData.MISSING) {
       // The reader still names its settings, and initializes itself on the caller's thread.
-      known = evaluate(StoredValues.of(prefix, Revision.ZERO, List.of()), known, false).unknown();
+      known = evaluator.evaluate(StoredValues.of(prefix, Revision.ZERO, List.of()), known, false).unknown();
     }
     this.listeners = new ConfigListeners<>(context.listeners());
     listeners.begin(known);
     StoredValues local = known.stored();
     this.view = store.watch().view(range, o -> o.entriesMax(ENTRIES_MAX).bytesMax(BYTES_MAX));
+    this.status = new ViewStatus<>(view, () -> known);
     this.listed = view.ready();
     this.histories = ConfigHistories.of(sessions);
     this.recorder = histories.open(sessions, prefix, options, local);
@@ -178,7 +165,7 @@ public final class StoreConfig<T> implements ConfigView<T> {
       throw e;
     }
     StoredValues stored = StoredValues.of(prefix, local.revision(), local.keyValues());
-    ConfigState<T> next = evaluate(stored, before, false).reusing(before);
+    ConfigState<T> next = evaluator.evaluate(stored, before, false).reusing(before);
     synchronized (lock) {
       if (known != before || isLive) {
         return;
@@ -217,42 +204,6 @@ public final class StoreConfig<T> implements ConfigView<T> {
     return isKnown;
   }
 
-  private ConfigState<T> evaluate(StoredValues stored, ConfigState<T> before, boolean wasLive) {
-    ConfigContent content = stored.content();
-    Revision revision = stored.revision();
-    long number = before.number() + 1;
-    TrackedValues values = new TrackedValues(content);
-    try {
-      ConfigVersion<T> version = new ConfigVersion<>(ConfigContent.read(values, reader), revision);
-      return new ConfigState<>(
-          number,
-          stored,
-          Optional.of(new ValidContent<>(version, content, values.finished())),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.of(values));
-    } catch (RuntimeException e) {
-      boolean isReread = before.valid().isPresent() && stored.isSameAs(before.stored());
-      return new ConfigState<>(
-          number,
-          stored,
-          isReread || isDeleted(content)
-              ? before.valid()
-              : lastValid.before(stored, before, wasLive),
-          Optional.of(new ConfigRejection(revision, e)),
-          Optional.of(new ConfigRejection(revision, MaskedFailure.of(e, content))),
-          Optional.of(values));
-    }
-  }
-
-  /**
-   * A deleted configuration leaves no valid version behind, unless the application needs it to
-   * start.
-   */
-  private boolean isDeleted(ConfigContent content) {
-    return content.isEmpty() && !(reader instanceof RequiredConfigReader);
-  }
-
   /**
    * Accepts or rejects the view's current content, unless it has none yet or that was done already.
    * The snapshot is read after the state that it replaces, so it is never the older of the two.
@@ -270,7 +221,7 @@ public final class StoreConfig<T> implements ConfigView<T> {
       if (!isNewer && isLive) {
         return;
       }
-      ConfigState<T> next = isNewer ? evaluate(stored, before, wasLive).reusing(before) : before;
+      ConfigState<T> next = isNewer ? evaluator.evaluate(stored, before, wasLive).reusing(before) : before;
       if (install(before, next)) {
         if (isNewer) {
           logRejection(next);
@@ -292,12 +243,6 @@ public final class StoreConfig<T> implements ConfigView<T> {
     } catch (StoreException _) {
       return Optional.empty(); // The view is too large, or has ended before it loaded.
     }
-  }
-
-  private Optional<ConfigRejection> tooLarge() {
-    return view.failure()
-        .filter(LimitExceededException.class::isInstance)
-        .map(failure -> new ConfigRejection(known.revision(), failure));
   }
 
   /** Replaces the state; false if another thread has done so since {@code before} was read. */
@@ -328,7 +273,7 @@ public final class StoreConfig<T> implements ConfigView<T> {
     while (isLive || source != LocalData.MISSING) {
       boolean wasLive = isLive;
       ConfigState<T> before = known;
-      ConfigState<T> next = evaluate(before.stored(), floor.apply(before), wasLive).reusing(before);
+      ConfigState<T> next = evaluator.evaluate(before.stored(), floor.apply(before), wasLive).reusing(before);
       synchronized (lock) {
         if (known != before) {
           continue;
@@ -372,42 +317,8 @@ public final class StoreConfig<T> implements ConfigView<T> {
     return copied;
   }
 
-  /**
-   * The keys that may have been values under the prefix {@code former}, and that the slash
-   * excludes: "/shop.rate", and "/shoprate" if a change may have written it. Reads local data.
-   *
-   * <p>The history cannot tell who has written a key, because it is bounded and optional. But each
-   * change has also put the key that equals the prefix.
-   */
-  public List<Bytes> keysLeftBehind(Bytes former) {
-    try {
-      Revision changed =
-          store
-              .kv()
-              .get(former, o -> o.serializable())
-              .find()
-              .map(KeyValue::modRevision)
-              .orElse(Revision.ZERO);
-      Bytes start = changed.equals(Revision.ZERO) ? former.concat(Bytes.utf8(".")) : former;
-      return store
-          .kv()
-          .range(KeyRange.prefix(start), o -> o.serializable().keysOnly())
-          .keyValues()
-          .stream()
-          .filter(entry -> {
-            String name = ConfigContent.name(former, entry.key()).utf8();
-            return name.matches("\\.[^/]+")
-                || (name.matches("[\\p{L}\\d\\[].*") && !entry.createRevision().isAfter(changed));
-          })
-          .map(KeyValue::key)
-          .toList();
-    } catch (NotPermittedException _) {
-      return List.of(); // This role could not use the former prefix either.
-    }
-  }
-
   private void keepValidVersion(ConfigState<T> state) {
-    boolean isNeeded = state.rejected().isPresent() && !isDeleted(state.stored().content());
+    boolean isNeeded = state.rejected().isPresent() && !evaluator.isDeleted(state.stored().content());
     if (!isNeeded || state.valid().isPresent()) {
       Optional<ValidContent<?>> substitute =
           isNeeded ? Optional.of(state.valid().orElseThrow()) : Optional.empty();
@@ -478,47 +389,8 @@ public final class StoreConfig<T> implements ConfigView<T> {
     recorder.ifPresent(histories::close);
   }
 
-  /**
-   * Throws if the reader rejects {@code content}. The message omits values, because it is logged.
-   */
-  void validate(ConfigContent content) {
-    try {
-      content.readBy(reader);
-    } catch (RuntimeException e) {
-      String reason =
-          "a view rejects these values; nothing was changed: " + RejectionText.of(e, content);
-      throw new ConfigRejectedException(
-          ConfigUpdater.subject(prefix),
-          new InvalidChange(reason, MaskedFailure.of(e, content), StoreException.describe(e)));
-    }
-  }
-
-  /** Why the view rejects the stored values, without these values. */
-  Optional<String> reason() {
-    Optional<String> ofReader =
-        tooLarge().map(rejection -> RejectionText.of(rejection.cause())).or(known::reason);
-    return Stream.of(ofReader, rejectionOfUse().map(why -> RejectionText.of(why.cause())))
-        .flatMap(Optional::stream)
-        .reduce((first, second) -> first + "; " + second);
-  }
-
   Optional<ValidContent<T>> valid() {
     return known.valid();
-  }
-
-  /**
-   * How the reader uses the valid values.
-   *
-   * @param content empty if there are none
-   */
-  record Reading(Optional<ConfigContent> content, List<ConfigSetting> settings) {}
-
-  Reading reading() {
-    ConfigState<T> state = known;
-    // Without valid values, the names up to the failure are those that an operator must set.
-    TrackedValues tracked =
-        state.valid().map(ValidContent::tracked).or(state::tracked).orElseThrow();
-    return new Reading(state.valid().map(ValidContent::content), tracked.settings());
   }
 
   /** Completes when the view has accepted or rejected {@code stored}. */
@@ -526,40 +398,6 @@ public final class StoreConfig<T> implements ConfigView<T> {
     return stored.prefix().equals(prefix) && stored.content().equals(known.stored().content())
         ? CompletableFuture.completedFuture(null)
         : await(stored.revision());
-  }
-
-  /**
-   * Sets the version in effect. For the Spring Boot starter, whose beans copy the values.
-   *
-   * @param isBehind whether some beans lack the current values, even if {@code version} has them
-   * @param rejection why the application rejects values that its reader accepts
-   */
-  public void reportUse(
-      ConfigVersion<T> version, boolean isBehind, @Nullable ConfigRejection rejection) {
-    use = new Use<>(version, isBehind, rejection);
-  }
-
-  /** The reader's rejection, unmasked for operators, and then that of the application. */
-  List<ConfigRejection> rejections() {
-    return Stream.of(tooLarge().or(known::rejected), rejectionOfUse())
-        .flatMap(Optional::stream)
-        .distinct()
-        .toList();
-  }
-
-  private Optional<ConfigRejection> rejectionOfUse() {
-    return Optional.ofNullable(use).map(Use::rejection);
-  }
-
-  /** The version in {@code history} that the application uses. */
-  Optional<Revision> inEffect(ConfigHistory history) {
-    Use<T> now = use;
-    return valid()
-        .map(valid ->
-            now == null
-                    || (!now.isBehind() && now.version().value().equals(valid.version().value()))
-                ? history.versionOf(valid)
-                : history.versionAt(now.version().revision()));
   }
 
   /** Begins a start of {@code application}. The view must have a valid version. */
@@ -570,6 +408,14 @@ public final class StoreConfig<T> implements ConfigView<T> {
 
   public ReplicatedStore store() {
     return store;
+  }
+
+  public ViewStatus<T> status() {
+    return status;
+  }
+
+  ConfigEvaluator<T> evaluator() {
+    return evaluator;
   }
 
   boolean isLive() {
@@ -591,11 +437,11 @@ public final class StoreConfig<T> implements ConfigView<T> {
 
   @Override
   public ConfigVersion<T> current() {
-    if (isLive || awaitLoad() || (listed.isDone() && tooLarge().isPresent())) {
+    if (isLive || awaitLoad() || (listed.isDone() && status.tooLarge().isPresent())) {
       var _ = view.snapshot(); // throws while the content is too large
     }
     ConfigState<T> now = known;
-    return now.current().orElseThrow(() -> unavailable(now));
+    return now.current().orElseThrow(() -> evaluator.unavailable(now));
   }
 
   /** The last valid configuration, if one is known. Does not wait or throw. */
@@ -603,19 +449,9 @@ public final class StoreConfig<T> implements ConfigView<T> {
     return known.current();
   }
 
-  private UnavailableException unavailable(ConfigState<?> state) {
-    RuntimeException cause = state.masked().orElseThrow().cause();
-    return new UnavailableException(
-        "the configuration under "
-            + prefix
-            + " is invalid, and no earlier valid one is known; correct the stored values: "
-            + state.reason().orElseThrow(),
-        cause);
-  }
-
   @Override
   public Optional<ConfigRejection> rejected() {
-    return tooLarge().or(known::masked).or(this::rejectionOfUse);
+    return status.rejected();
   }
 
   @Override

@@ -1,5 +1,8 @@
 package io.replistore.spring.internal.config;
 
+import io.replistore.api.KeyRange;
+import io.replistore.api.KeyValue;
+import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
@@ -122,11 +125,11 @@ final class ConfigStartup {
     }
     if (!prefix.equals(given) && (isCurrent || isUsable) && view instanceof StoreConfig<T> config) {
       try {
-        List<Bytes> keys = config.keysLeftBehind(Bytes.utf8(given));
+        List<Bytes> keys = keysLeftBehind(config.store(), Bytes.utf8(given));
         // They may have been moved while this member was down.
         if (!keys.isEmpty() && !isCurrent && awaitReady(view, true, true)) {
           inherited.join();
-          keys = config.keysLeftBehind(Bytes.utf8(given));
+          keys = keysLeftBehind(config.store(), Bytes.utf8(given));
         }
         if (!keys.isEmpty()) {
           throw leftBehind(given, keys);
@@ -157,6 +160,40 @@ final class ConfigStartup {
             + cause.getMessage()
             + ". Correct it through a running instance, or start with replistore.config.fail-fast=false",
         cause);
+  }
+
+  /**
+   * The keys that may have been values under the prefix {@code former}, and that the slash
+   * excludes: "/shop.rate", and "/shoprate" if a change may have written it. Reads local data.
+   *
+   * <p>The history cannot tell who has written a key, because it is bounded and optional. But each
+   * change has also put the key that equals the prefix.
+   */
+  private static List<Bytes> keysLeftBehind(ReplicatedStore store, Bytes former) {
+    try {
+      Revision changed =
+          store
+              .kv()
+              .get(former, o -> o.serializable())
+              .find()
+              .map(KeyValue::modRevision)
+              .orElse(Revision.ZERO);
+      Bytes start = changed.equals(Revision.ZERO) ? former.concat(Bytes.utf8(".")) : former;
+      return store
+          .kv()
+          .range(KeyRange.prefix(start), o -> o.serializable().keysOnly())
+          .keyValues()
+          .stream()
+          .filter(entry -> {
+            String name = entry.key().slice(former.length(), entry.key().length()).utf8();
+            return name.matches("\\.[^/]+")
+                || (name.matches("[\\p{L}\\d\\[].*") && !entry.createRevision().isAfter(changed));
+          })
+          .map(KeyValue::key)
+          .toList();
+    } catch (NotPermittedException _) {
+      return List.of(); // This role could not use the former prefix either.
+    }
   }
 
   private static IllegalStateException leftBehind(String given, List<Bytes> keys) {

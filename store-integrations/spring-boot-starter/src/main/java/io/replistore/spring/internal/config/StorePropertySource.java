@@ -217,7 +217,7 @@ public final class StorePropertySource
             new CompletableFuture<>());
     before.replaced().complete(null);
     if (view instanceof StoreConfig<Map<String, Object>> config) {
-      config.reportUse(
+      config.status().reportUse(
           inEffect,
           !now.names().isEmpty(),
           start == null || fallbacks().isEmpty()
