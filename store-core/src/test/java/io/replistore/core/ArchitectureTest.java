@@ -313,7 +313,7 @@ class ArchitectureTest {
             .that(resideInAnyPackage(RECIPES + ".."))
             .and(
                 resideOutsideOfPackages(
-                    RECIPES + ".config",
+                    RECIPES + ".config..",
                     RECIPES + ".coordination",
                     RECIPES + ".keyspace",
                     RECIPES + ".stm",

@@ -1,6 +1,5 @@
 package io.replistore.raft.internal;
 
-import io.replistore.raft.internal.control.repair.Repairability;
 import io.replistore.api.backup.BackupTarget;
 import io.replistore.api.cluster.Alarm;
 import io.replistore.api.cluster.MemberId;
@@ -39,6 +38,7 @@ import io.replistore.raft.internal.control.bootstrap.OwnBackups;
 import io.replistore.raft.internal.control.loop.MemberBase;
 import io.replistore.raft.internal.control.recovery.Recovery;
 import io.replistore.raft.internal.control.repair.PeerReports;
+import io.replistore.raft.internal.control.repair.Repairability;
 import io.replistore.raft.internal.control.repair.Supervisor;
 import io.replistore.raft.internal.control.view.ClusterView;
 import io.replistore.raft.internal.data.leader.LessorLifecycle;

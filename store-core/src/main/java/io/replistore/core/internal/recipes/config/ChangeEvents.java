@@ -7,6 +7,7 @@ import io.replistore.api.internal.Log;
 import io.replistore.api.internal.MessageText;
 import io.replistore.api.view.ViewUpdate;
 import io.replistore.core.internal.common.log.Slf4jLog;
+import io.replistore.core.internal.recipes.config.stored.ConfigContent;
 import io.replistore.core.internal.recipes.runtime.RecipeEvents;
 import java.lang.System.Logger.Level;
 import java.util.List;

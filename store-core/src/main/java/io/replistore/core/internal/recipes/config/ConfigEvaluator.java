@@ -9,10 +9,16 @@ import io.replistore.api.error.ConfigRejectedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.internal.InvalidChange;
+import io.replistore.api.internal.Log;
+import io.replistore.core.internal.common.log.Slf4jLog;
+import io.replistore.core.internal.recipes.config.stored.ConfigContent;
+import io.replistore.core.internal.recipes.config.stored.StoredValues;
 import java.util.Optional;
 
 /** Passes content to the application's reader, and turns the result into a verdict. */
 record ConfigEvaluator<T>(Bytes prefix, ConfigReader<T> reader, LastValid<T> lastValid) {
+  private static final Log log = Slf4jLog.of(ConfigEvaluator.class);
+
   ConfigState<T> evaluate(StoredValues stored, ConfigState<T> before, boolean wasLive) {
     ConfigContent content = stored.content();
     Revision revision = stored.revision();
@@ -62,6 +68,21 @@ record ConfigEvaluator<T>(Bytes prefix, ConfigReader<T> reader, LastValid<T> las
           ConfigUpdater.subject(prefix),
           new InvalidChange(reason, MaskedFailure.of(e, content), StoreException.describe(e)));
     }
+  }
+
+  void logRejection(ConfigState<T> state) {
+    state
+        .reason()
+        .ifPresent(reason ->
+            log.warn(
+                "configuration rejected; {} prefix={} revision={} reason={}",
+                state
+                    .current()
+                    .map(valid -> "that of revision " + valid.revision() + " is in effect")
+                    .orElse("no valid one is known, so reading it fails"),
+                prefix,
+                state.revision(),
+                reason));
   }
 
   UnavailableException unavailable(ConfigState<?> state) {

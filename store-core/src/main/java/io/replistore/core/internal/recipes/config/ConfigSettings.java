@@ -3,6 +3,8 @@ package io.replistore.core.internal.recipes.config;
 import io.replistore.api.Bytes;
 import io.replistore.api.admin.ConfigSetting;
 import io.replistore.api.admin.ConfigSetting.State;
+import io.replistore.core.internal.recipes.config.stored.ConfigContent;
+import io.replistore.core.internal.recipes.config.stored.StoredValues;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

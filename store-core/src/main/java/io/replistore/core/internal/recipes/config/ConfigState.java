@@ -3,6 +3,7 @@ package io.replistore.core.internal.recipes.config;
 import io.replistore.api.Revision;
 import io.replistore.api.config.ConfigRejection;
 import io.replistore.api.config.ConfigVersion;
+import io.replistore.core.internal.recipes.config.stored.StoredValues;
 import java.util.Optional;
 import java.util.Set;
 

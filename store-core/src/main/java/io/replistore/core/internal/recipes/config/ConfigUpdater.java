@@ -11,6 +11,8 @@ import io.replistore.api.error.ConfigRejectedException;
 import io.replistore.api.error.ConflictException;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.view.LiveView;
+import io.replistore.core.internal.recipes.config.stored.ConfigContent;
+import io.replistore.core.internal.recipes.config.stored.StoredValues;
 import io.replistore.core.internal.recipes.runtime.ConflictRetry;
 import java.util.List;
 import java.util.Optional;

@@ -13,6 +13,7 @@ import io.replistore.api.kv.Op;
 import io.replistore.api.kv.Txn;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.kv.TxnResult;
+import io.replistore.core.internal.recipes.config.stored.StoredValues;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -5,6 +5,8 @@ import io.replistore.api.Revision;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.internal.common.util.Futures;
 import io.replistore.core.internal.recipes.config.HistoryWriter.Observation;
+import io.replistore.core.internal.recipes.config.stored.Authorship;
+import io.replistore.core.internal.recipes.config.stored.StoredValues;
 import io.replistore.core.internal.recipes.runtime.RecipeContext;
 import io.replistore.core.internal.recipes.runtime.RequestFailures;
 import io.replistore.core.internal.recipes.session.RecipeLoop;

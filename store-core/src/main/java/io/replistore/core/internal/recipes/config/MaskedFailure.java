@@ -1,5 +1,6 @@
 package io.replistore.core.internal.recipes.config;
 
+import io.replistore.core.internal.recipes.config.stored.ConfigContent;
 import java.net.URISyntaxException;
 import java.util.Collections;
 import java.util.IdentityHashMap;

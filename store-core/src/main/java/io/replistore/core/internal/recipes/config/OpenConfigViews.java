@@ -2,6 +2,7 @@ package io.replistore.core.internal.recipes.config;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.config.ConfigRejection;
+import io.replistore.core.internal.recipes.config.stored.ConfigContent;
 import io.replistore.core.internal.recipes.runtime.RecipeStore;
 import io.replistore.core.internal.recipes.session.SessionSource;
 import java.util.Collections;

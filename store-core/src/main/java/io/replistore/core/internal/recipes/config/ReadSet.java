@@ -2,6 +2,7 @@ package io.replistore.core.internal.recipes.config;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.config.ConfigValues;
+import io.replistore.core.internal.recipes.config.stored.ConfigContent;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;

@@ -3,6 +3,7 @@ package io.replistore.core.internal.recipes.config;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.internal.MessageText;
+import io.replistore.core.internal.recipes.config.stored.ConfigContent;
 import java.util.Comparator;
 import java.util.List;
 

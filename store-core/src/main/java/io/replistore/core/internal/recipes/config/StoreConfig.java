@@ -16,14 +16,14 @@ import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.internal.LocalData;
-import io.replistore.api.internal.Log;
 import io.replistore.api.kv.RangeResult;
 import io.replistore.api.view.LiveView;
 import io.replistore.api.view.ViewListener;
 import io.replistore.api.view.ViewSnapshot;
 import io.replistore.api.view.ViewUpdate;
-import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.threads.Tasks;
+import io.replistore.core.internal.recipes.config.stored.HistoryKeys;
+import io.replistore.core.internal.recipes.config.stored.StoredValues;
 import io.replistore.core.internal.recipes.runtime.FirstLoad;
 import io.replistore.core.internal.recipes.runtime.RecipeContext;
 import io.replistore.core.internal.recipes.runtime.RecipeStore;
@@ -43,8 +43,6 @@ import org.jspecify.annotations.Nullable;
  * to the reader; the newest content wins.
  */
 public final class StoreConfig<T> implements ConfigView<T> {
-  private static final Log log = Slf4jLog.of(StoreConfig.class);
-
   private static final long ENTRIES_MAX = 10_000;
   private static final long BYTES_MAX = 16L << 20;
 
@@ -102,7 +100,9 @@ public final class StoreConfig<T> implements ConfigView<T> {
     this.options = options;
     Objects.requireNonNull(reader, "reader");
     this.callbacks = context.async().threads();
-    this.evaluator = new ConfigEvaluator<>(prefix, reader, new LastValid<>(store.kv(), new HistoryKeys(prefix), reader));
+    this.evaluator =
+        new ConfigEvaluator<>(
+            prefix, reader, new LastValid<>(store.kv(), new HistoryKeys(prefix), reader));
     this.monitored = OpenConfigViews.of(sessions);
     KeyRange range = KeyRange.prefix(prefix);
     this.store = store;
@@ -116,7 +116,10 @@ public final class StoreConfig<T> implements ConfigView<T> {
     readLocal();
     if (source == LocalData.MISSING) {
       // The reader still names its settings, and initializes itself on the caller's thread.
-      known = evaluator.evaluate(StoredValues.of(prefix, Revision.ZERO, List.of()), known, false).unknown();
+      known =
+          evaluator
+              .evaluate(StoredValues.of(prefix, Revision.ZERO, List.of()), known, false)
+              .unknown();
     }
     this.listeners = new ConfigListeners<>(context.listeners());
     listeners.begin(known);
@@ -173,7 +176,7 @@ public final class StoreConfig<T> implements ConfigView<T> {
       known = next;
       source = data;
     }
-    logRejection(next);
+    evaluator.logRejection(next);
   }
 
   /**
@@ -221,10 +224,11 @@ public final class StoreConfig<T> implements ConfigView<T> {
       if (!isNewer && isLive) {
         return;
       }
-      ConfigState<T> next = isNewer ? evaluator.evaluate(stored, before, wasLive).reusing(before) : before;
+      ConfigState<T> next =
+          isNewer ? evaluator.evaluate(stored, before, wasLive).reusing(before) : before;
       if (install(before, next)) {
         if (isNewer) {
-          logRejection(next);
+          evaluator.logRejection(next);
         }
         keepValidVersion(next);
         recorder.ifPresent(history -> history.observe(stored));
@@ -273,14 +277,15 @@ public final class StoreConfig<T> implements ConfigView<T> {
     while (isLive || source != LocalData.MISSING) {
       boolean wasLive = isLive;
       ConfigState<T> before = known;
-      ConfigState<T> next = evaluator.evaluate(before.stored(), floor.apply(before), wasLive).reusing(before);
+      ConfigState<T> next =
+          evaluator.evaluate(before.stored(), floor.apply(before), wasLive).reusing(before);
       synchronized (lock) {
         if (known != before) {
           continue;
         }
         known = next;
       }
-      logRejection(next);
+      evaluator.logRejection(next);
       if (wasLive) {
         keepValidVersion(next);
       }
@@ -318,7 +323,8 @@ public final class StoreConfig<T> implements ConfigView<T> {
   }
 
   private void keepValidVersion(ConfigState<T> state) {
-    boolean isNeeded = state.rejected().isPresent() && !evaluator.isDeleted(state.stored().content());
+    boolean isNeeded =
+        state.rejected().isPresent() && !evaluator.isDeleted(state.stored().content());
     if (!isNeeded || state.valid().isPresent()) {
       Optional<ValidContent<?>> substitute =
           isNeeded ? Optional.of(state.valid().orElseThrow()) : Optional.empty();
@@ -338,21 +344,6 @@ public final class StoreConfig<T> implements ConfigView<T> {
         .get()
         .flush()
         .thenRunAsync(() -> {}, task -> Tasks.executeOrRun(callbacks, task));
-  }
-
-  private void logRejection(ConfigState<T> state) {
-    state
-        .reason()
-        .ifPresent(reason ->
-            log.warn(
-                "configuration rejected; {} prefix={} revision={} reason={}",
-                state
-                    .current()
-                    .map(valid -> "that of revision " + valid.revision() + " is in effect")
-                    .orElse("no valid one is known, so reading it fails"),
-                prefix,
-                state.revision(),
-                reason));
   }
 
   private final class Following implements ViewListener {

@@ -7,6 +7,7 @@ import io.replistore.api.codec.Codec;
 import io.replistore.api.config.ConfigValues;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.internal.ApplicationFailures;
+import io.replistore.core.internal.recipes.config.stored.ConfigContent;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;

@@ -6,6 +6,7 @@ import io.replistore.api.internal.Log;
 import io.replistore.api.internal.MessageText;
 import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.common.threads.Tasks;
+import io.replistore.core.internal.recipes.config.stored.ConfigContent;
 import io.replistore.core.internal.recipes.runtime.RecipeContext;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;

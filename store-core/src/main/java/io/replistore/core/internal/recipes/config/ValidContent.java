@@ -1,6 +1,7 @@
 package io.replistore.core.internal.recipes.config;
 
 import io.replistore.api.config.ConfigVersion;
+import io.replistore.core.internal.recipes.config.stored.ConfigContent;
 
 /**
  * A configuration, and the stored values that the reader created it from.

@@ -6,11 +6,12 @@ import io.replistore.api.config.ConfigRejection;
 import io.replistore.api.config.ConfigVersion;
 import io.replistore.api.error.LimitExceededException;
 import io.replistore.api.view.LiveView;
+import io.replistore.core.internal.recipes.config.stored.ConfigContent;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import java.util.function.Supplier;
 
 /** What a view reports about itself: its rejections, its settings and the version in effect. */
 public final class ViewStatus<T> {
@@ -74,7 +75,9 @@ public final class ViewStatus<T> {
   /** The version in {@code history} that the application uses. */
   Optional<Revision> inEffect(ConfigHistory history) {
     Use<T> now = use;
-    return known.get().valid()
+    return known
+        .get()
+        .valid()
         .map(valid ->
             now == null
                     || (!now.isBehind() && now.version().value().equals(valid.version().value()))

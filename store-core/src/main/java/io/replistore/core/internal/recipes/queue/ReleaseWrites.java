@@ -19,7 +19,14 @@ import java.util.function.Consumer;
  *
  * @param onReleased runs when such a write has its response
  */
-record ReleaseWrites(QueueStorage storage, BoundSession session, Item item, Bytes value, Revision since, Compare isClaimed, Runnable onReleased) {
+record ReleaseWrites(
+    QueueStorage storage,
+    BoundSession session,
+    Item item,
+    Bytes value,
+    Revision since,
+    Compare isClaimed,
+    Runnable onReleased) {
   private static final Log log = Slf4jLog.of(ReleaseWrites.class);
 
   Write toQueue(Deliveries next) {

@@ -415,7 +415,9 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
   boolean releaseIfOverLimit() {
     boolean isOver = charged() > storage.options().deliveriesMax();
     if (isOver) {
-      end(releases().toDeadLetters(before().count(), before().isReleased() ? "" : NOT_RELEASED), true);
+      end(
+          releases().toDeadLetters(before().count(), before().isReleased() ? "" : NOT_RELEASED),
+          true);
     }
     return isOver;
   }
@@ -463,7 +465,8 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
   }
 
   private ReleaseWrites releases() {
-    return new ReleaseWrites(storage, session, item(), value(), since(), isClaimed(), this::untrack);
+    return new ReleaseWrites(
+        storage, session, item(), value(), since(), isClaimed(), this::untrack);
   }
 
   private void end(Write release, boolean waits) {

@@ -21,6 +21,8 @@ import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.kv.Compare;
 import io.replistore.core.InMemoryStore;
+import io.replistore.core.internal.recipes.config.stored.Fields;
+import io.replistore.core.internal.recipes.config.stored.HistoryKeys;
 import io.replistore.core.internal.recipes.session.RecipeKind;
 import io.replistore.core.time.ManualTicker;
 import java.time.Duration;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.config.ConfigValues;
+import io.replistore.core.internal.recipes.config.stored.ConfigContent;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

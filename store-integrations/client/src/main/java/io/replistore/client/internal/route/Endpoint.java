@@ -1,8 +1,8 @@
 package io.replistore.client.internal.route;
 
-import io.replistore.client.internal.route.Prober.Probe;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.internal.ExtensionNames;
+import io.replistore.client.internal.route.Prober.Probe;
 import io.replistore.client.internal.transport.Address;
 import io.replistore.client.internal.transport.CallFailure;
 import io.replistore.client.internal.transport.Connection;
@@ -377,7 +377,8 @@ public final class Endpoint {
 
   private CompletableFuture<Void> probeOnce(Connection over, boolean isLinearizable) {
     Position.Floor floor = position.floor();
-    return prober.send(over, isLinearizable, prober.timeout())
+    return prober
+        .send(over, isLinearizable, prober.timeout())
         .thenCompose(probe -> accept(over, probe, floor, isLinearizable));
   }
 

@@ -66,11 +66,11 @@ final class Prober {
 
   /** Whether a new connection is worth adopting. */
   CompletableFuture<Boolean> serves(Connection candidate) {
-      return send(candidate, false, CONNECT_TIMEOUT)
-          .handle((probe, error) ->
-              error == null
-                  ? !probe.isStopping() && !probe.isUnready()
-                  : CallFailure.rejectionOf(error).needsLogin());
+    return send(candidate, false, CONNECT_TIMEOUT)
+        .handle((probe, error) ->
+            error == null
+                ? !probe.isStopping() && !probe.isUnready()
+                : CallFailure.rejectionOf(error).needsLogin());
   }
 
   CompletableFuture<Probe> send(Connection over, boolean isLinearizable, Duration timeout) {

@@ -1,9 +1,8 @@
 package io.replistore.spring.internal.config;
 
+import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
-import io.replistore.api.error.NotPermittedException;
-import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.cluster.Cluster;
@@ -14,6 +13,7 @@ import io.replistore.api.config.ConfigValues;
 import io.replistore.api.config.ConfigVersion;
 import io.replistore.api.config.ConfigView;
 import io.replistore.api.coordination.Coordination;
+import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.internal.Log;

@@ -1,6 +1,10 @@
 package io.replistore.spring.internal.config;
 
 import io.replistore.spring.internal.config.Declaration.Origin;
+import io.replistore.spring.internal.config.binding.DeclaredProperty;
+import io.replistore.spring.internal.config.binding.PropertyBinding;
+import io.replistore.spring.internal.config.binding.SetterTypes;
+import io.replistore.spring.internal.config.binding.StoredProperties;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.Collection;

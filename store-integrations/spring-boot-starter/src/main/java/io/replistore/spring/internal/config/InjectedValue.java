@@ -1,5 +1,7 @@
 package io.replistore.spring.internal.config;
 
+import io.replistore.spring.internal.config.binding.BoundValues;
+import io.replistore.spring.internal.config.binding.SetterTypes;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;

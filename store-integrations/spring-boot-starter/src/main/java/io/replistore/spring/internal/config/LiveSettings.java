@@ -3,6 +3,8 @@ package io.replistore.spring.internal.config;
 import io.replistore.api.admin.ConfigSetting;
 import io.replistore.api.admin.ConfigSetting.State;
 import io.replistore.spring.internal.config.KeyMatches.Match;
+import io.replistore.spring.internal.config.binding.PropertyBinding;
+import io.replistore.spring.internal.config.binding.StoredProperties;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;

@@ -10,6 +10,7 @@ import io.replistore.core.internal.common.settings.Settings;
 import io.replistore.core.internal.recipes.config.RejectionText;
 import io.replistore.core.internal.recipes.config.StartedVersions;
 import io.replistore.core.internal.recipes.config.StoreConfig;
+import io.replistore.spring.internal.config.binding.StoredProperties;
 import io.replistore.spring.internal.properties.PropertyReader;
 import java.util.Comparator;
 import java.util.HashMap;

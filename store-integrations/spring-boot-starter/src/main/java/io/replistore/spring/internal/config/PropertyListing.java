@@ -2,6 +2,8 @@ package io.replistore.spring.internal.config;
 
 import io.replistore.api.admin.ConfigSetting;
 import io.replistore.spring.internal.config.KeyMatches.Match;
+import io.replistore.spring.internal.config.binding.PropertyBinding;
+import io.replistore.spring.internal.config.binding.StoredProperties;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;

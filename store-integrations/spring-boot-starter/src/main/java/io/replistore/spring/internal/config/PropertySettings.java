@@ -3,6 +3,8 @@ package io.replistore.spring.internal.config;
 import io.replistore.api.admin.ConfigSetting;
 import io.replistore.api.admin.ConfigSetting.State;
 import io.replistore.spring.internal.config.KeyMatches.Match;
+import io.replistore.spring.internal.config.binding.SetterTypes;
+import io.replistore.spring.internal.config.binding.StoredProperties;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -57,7 +59,7 @@ final class PropertySettings {
         environment.stream()
             .filter(one -> !ConfigurationPropertySources.isAttachedConfigurationPropertySource(one))
             .toList();
-    int store = sources.indexOf(PropertySource.named(StorePropertySource.NAME));
+    int store = sources.indexOf(PropertySource.named(StoredProperties.SOURCE_NAME));
     this.use = use;
     this.early = early;
     this.isOnlyReadEarly = early.areOnlyReaders(inputs);

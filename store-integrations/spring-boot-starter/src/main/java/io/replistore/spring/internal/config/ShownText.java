@@ -1,6 +1,7 @@
 package io.replistore.spring.internal.config;
 
 import io.replistore.core.internal.recipes.config.DurationText;
+import io.replistore.spring.internal.config.binding.SetterTypes;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.replistore.spring.internal.config;
 
 import io.replistore.api.internal.MessageText;
+import io.replistore.spring.internal.config.binding.StoredProperties;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,7 +32,8 @@ final class SourceLookup {
 
   static SourceLookup of(Map<String, Object> properties) {
     return new SourceLookup(
-        List.of(new OriginTrackedMapPropertySource(StorePropertySource.NAME, properties, true)));
+        List.of(
+            new OriginTrackedMapPropertySource(StoredProperties.SOURCE_NAME, properties, true)));
   }
 
   /** The first value, with unresolved placeholders. */

@@ -5,6 +5,12 @@ import io.replistore.api.error.StoreException;
 import io.replistore.api.internal.Log;
 import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.recipes.config.RequiredConfigReader;
+import io.replistore.spring.internal.config.binding.BoundValues;
+import io.replistore.spring.internal.config.binding.LifeCycles;
+import io.replistore.spring.internal.config.binding.ListGaps;
+import io.replistore.spring.internal.config.binding.PropertyBinding;
+import io.replistore.spring.internal.config.binding.SetterTypes;
+import io.replistore.spring.internal.config.binding.StoredProperties;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -101,7 +107,8 @@ final class StorePropertiesReader implements RequiredConfigReader<Map<String, Ob
             3,
             values ->
                 binding.decrypted(
-                    new OriginTrackedMapPropertySource(StorePropertySource.NAME, values, true)));
+                    new OriginTrackedMapPropertySource(
+                        StoredProperties.SOURCE_NAME, values, true)));
     trials.add(trial((binder, sources) -> LogLevels.read(binder)));
     ConfigurableListableBeanFactory beans = context.getBeanFactory();
     this.application = new PropertyListing.Application(configured, beans, binding, early);

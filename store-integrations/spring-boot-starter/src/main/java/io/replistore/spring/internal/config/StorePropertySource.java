@@ -11,6 +11,7 @@ import io.replistore.core.internal.common.log.Slf4jLog;
 import io.replistore.core.internal.recipes.config.RejectionText;
 import io.replistore.core.internal.recipes.config.StoreConfig;
 import io.replistore.spring.StorePropertiesChanged;
+import io.replistore.spring.internal.config.binding.StoredProperties;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +44,6 @@ public final class StorePropertySource
         DisposableBean {
   public static final String BEAN = "replistorePropertySource";
   public static final String PREFIX = "replistore.config.prefix";
-  static final String NAME = "replistore";
 
   private static final Log log = Slf4jLog.of(StorePropertySource.class);
   private static final int NAMES_MAX = 100;
@@ -112,8 +112,8 @@ public final class StorePropertySource
    * caches of property names cannot go stale.
    */
   static void put(MutablePropertySources sources, PropertySource<?> source) {
-    if (sources.contains(NAME)) {
-      sources.replace(NAME, source);
+    if (sources.contains(StoredProperties.SOURCE_NAME)) {
+      sources.replace(StoredProperties.SOURCE_NAME, source);
     } else if (sources.contains(StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME)) {
       sources.addAfter(StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME, source);
     } else {
@@ -217,13 +217,15 @@ public final class StorePropertySource
             new CompletableFuture<>());
     before.replaced().complete(null);
     if (view instanceof StoreConfig<Map<String, Object>> config) {
-      config.status().reportUse(
-          inEffect,
-          !now.names().isEmpty(),
-          start == null || fallbacks().isEmpty()
-              ? null
-              : new ConfigRejection(
-                  stored.revision(), new IllegalArgumentException(start.reason())));
+      config
+          .status()
+          .reportUse(
+              inEffect,
+              !now.names().isEmpty(),
+              start == null || fallbacks().isEmpty()
+                  ? null
+                  : new ConfigRejection(
+                      stored.revision(), new IllegalArgumentException(start.reason())));
     }
   }
 

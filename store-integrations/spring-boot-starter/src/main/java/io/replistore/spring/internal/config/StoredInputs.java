@@ -1,5 +1,6 @@
 package io.replistore.spring.internal.config;
 
+import io.replistore.spring.internal.config.binding.BoundValues;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

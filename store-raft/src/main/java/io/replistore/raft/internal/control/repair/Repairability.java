@@ -32,7 +32,11 @@ public final class Repairability {
   /** The voters as a leader has last reported them during this suspension; otherwise empty. */
   private volatile List<MemberId> reportedVoters = List.of();
 
-  Repairability(RaftStoreConfig config, boolean isEnabled, Ticker ticker, Supplier<List<MemberId>> knownVoters) {
+  Repairability(
+      RaftStoreConfig config,
+      boolean isEnabled,
+      Ticker ticker,
+      Supplier<List<MemberId>> knownVoters) {
     this.config = config;
     this.isEnabled = isEnabled;
     this.knownVoters = knownVoters;

@@ -275,7 +275,9 @@ public final class Supervisor implements AutoCloseable {
           StoreException.unexpected(isRepair ? "the repair failed" : "reopening failed", e);
       stop(
           Event.ABORT,
-          failure instanceof CorruptionException damage ? Repairability.withRemedy(damage, config) : failure);
+          failure instanceof CorruptionException damage
+              ? Repairability.withRemedy(damage, config)
+              : failure);
     }
   }
 
@@ -334,7 +336,11 @@ public final class Supervisor implements AutoCloseable {
       if (survey.isEmpty()) {
         continue;
       }
-      survey.get().leadersView().map(RepairPolicy::voters).ifPresent(repairability::setReportedVoters);
+      survey
+          .get()
+          .leadersView()
+          .map(RepairPolicy::voters)
+          .ifPresent(repairability::setReportedVoters);
       Decision decision =
           RepairPolicy.decide(
               new Observation(

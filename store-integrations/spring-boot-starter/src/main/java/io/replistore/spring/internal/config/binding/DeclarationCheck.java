@@ -1,4 +1,4 @@
-package io.replistore.spring.internal.config;
+package io.replistore.spring.internal.config.binding;
 
 import java.util.Collection;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.replistore.core.internal.recipes.config;
+package io.replistore.core.internal.recipes.config.stored;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
@@ -13,8 +13,8 @@ import java.util.stream.Stream;
  * Most clients may write these keys, so a copy counts only where one of those releases can have run
  * last: in their backups, and after an upgrade from them.
  */
-record UnprotectedCopies(HistoryKeys keys) {
-  KeyRange all() {
+public record UnprotectedCopies(HistoryKeys keys) {
+  public KeyRange all() {
     return RecipeKind.CONFIG.keys(keys.name()).all();
   }
 
@@ -26,7 +26,7 @@ record UnprotectedCopies(HistoryKeys keys) {
    *
    * @param history the configuration's history
    */
-  boolean areTrusted(StoredValues rejected, List<KeyValue> history) {
+  public boolean areTrusted(StoredValues rejected, List<KeyValue> history) {
     Bytes textHead = keys.head(Fields.Layout.TEXT);
     return keys.headIn(history).filter(head -> head.key().equals(textHead)).isEmpty()
         || isMissing(rejected.modRevision(keys.prefix()), versionsIn(history));
@@ -41,7 +41,7 @@ record UnprotectedCopies(HistoryKeys keys) {
    * Whether the history lacks a put after the versions that it knows to be valid. That happens
    * while no view is open. Otherwise no copy can be newer than these versions.
    */
-  boolean mayBeNewer(StoredValues rejected, List<KeyValue> history, Stream<Revision> known) {
+  public boolean mayBeNewer(StoredValues rejected, List<KeyValue> history, Stream<Revision> known) {
     return known.map(rejected::intermediatePuts).noneMatch(versionsIn(history)::containsAll);
   }
 

@@ -1,4 +1,4 @@
-package io.replistore.core.internal.recipes.config;
+package io.replistore.core.internal.recipes.config.stored;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
@@ -26,13 +26,13 @@ import org.jspecify.annotations.Nullable;
  * @param entries by key
  * @param snapshot the source of the entries, if they come from a view
  */
-record StoredValues(
+public record StoredValues(
     Bytes prefix,
     Revision revision,
     ConfigContent content,
     Map<Bytes, KeyValue> entries,
     @Nullable ViewSnapshot snapshot) {
-  static final StoredValues NONE =
+  public static final StoredValues NONE =
       new StoredValues(Bytes.empty(), Revision.ZERO, ConfigContent.EMPTY, Map.of(), null);
 
   /** The wait is bounded because the caller may occupy a thread that the view needs. */
@@ -42,7 +42,7 @@ record StoredValues(
    * A linearizable read. Uses the snapshot of {@code view} once it is current, and reads all keys
    * if it lags.
    */
-  static StoredValues read(ReplicatedStore store, Bytes prefix, LiveView view) {
+  public static StoredValues read(ReplicatedStore store, Bytes prefix, LiveView view) {
     Revision newest = store.kv().get(prefix).revision();
     try {
       ViewSnapshot now = view.await(newest).get(VIEW_WAIT_MILLIS, TimeUnit.MILLISECONDS);
@@ -54,12 +54,12 @@ record StoredValues(
     }
   }
 
-  static StoredValues readAll(KeyValueStore kv, Bytes prefix) {
+  public static StoredValues readAll(KeyValueStore kv, Bytes prefix) {
     RangeResult all = kv.range(KeyRange.prefix(prefix));
     return of(prefix, all.revision(), all.keyValues());
   }
 
-  static StoredValues of(Bytes prefix, ViewSnapshot snapshot) {
+  public static StoredValues of(Bytes prefix, ViewSnapshot snapshot) {
     return new StoredValues(
         prefix,
         snapshot.revision(),
@@ -68,14 +68,14 @@ record StoredValues(
         snapshot);
   }
 
-  static StoredValues of(Bytes prefix, Revision revision, List<KeyValue> all) {
+  public static StoredValues of(Bytes prefix, Revision revision, List<KeyValue> all) {
     Map<Bytes, KeyValue> entries = new HashMap<>();
     all.forEach(entry -> entries.put(entry.key(), entry));
     return new StoredValues(prefix, revision, ConfigContent.of(prefix, all), entries, null);
   }
 
   /** Zero if there are no keys. */
-  Revision newestPut() {
+  public Revision newestPut() {
     return entries.values().stream()
         .map(KeyValue::modRevision)
         .max(Comparator.naturalOrder())
@@ -83,7 +83,7 @@ record StoredValues(
   }
 
   /** The puts between {@code known} and the newest put, as far as the keys still show them. */
-  List<Revision> intermediatePuts(Revision known) {
+  public List<Revision> intermediatePuts(Revision known) {
     Revision newest = newestPut();
     return entries.values().stream()
         .map(KeyValue::modRevision)
@@ -92,17 +92,17 @@ record StoredValues(
   }
 
   /** Zero if {@code key} does not exist. */
-  Revision modRevision(Bytes key) {
+  public Revision modRevision(Bytes key) {
     KeyValue entry = entries.get(key);
     return entry == null ? Revision.ZERO : entry.modRevision();
   }
 
   /** Holds until the next put of a value. Validated changes also put a key when they delete one. */
-  Compare noPutSince() {
+  public Compare noPutSince() {
     return Compare.modRevision(KeyRange.prefix(prefix)).isLessThan(revision.next());
   }
 
-  boolean isSameAs(StoredValues other) {
+  public boolean isSameAs(StoredValues other) {
     return revision().equals(other.revision()) && content().equals(other.content());
   }
 }

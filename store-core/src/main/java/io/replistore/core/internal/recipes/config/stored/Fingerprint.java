@@ -1,4 +1,4 @@
-package io.replistore.core.internal.recipes.config;
+package io.replistore.core.internal.recipes.config.stored;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.replistore.api.Bytes;
@@ -12,14 +12,14 @@ import java.util.Optional;
  *
  * @param bytes the size of a {@link ConfigDiff} that has all values
  */
-record Fingerprint(BigInteger sum, long bytes) {
+public record Fingerprint(BigInteger sum, long bytes) {
   static final Fingerprint EMPTY = new Fingerprint(BigInteger.ZERO, 0);
 
-  static Fingerprint of(ConfigContent content) {
+  public static Fingerprint of(ConfigContent content) {
     return EMPTY.after(ConfigDiff.between(ConfigContent.EMPTY, content));
   }
 
-  Fingerprint after(ConfigDiff diff) {
+  public Fingerprint after(ConfigDiff diff) {
     Fingerprint result = this;
     for (ConfigDiff.Edit edit : diff.edits()) {
       result = result.plus(-1, edit.name(), edit.before()).plus(1, edit.name(), edit.after());
@@ -37,19 +37,19 @@ record Fingerprint(BigInteger sum, long bytes) {
         bytes + sign * (ConfigDiff.BYTES_PER_EDIT + name.length() + value.get().length()));
   }
 
-  Bytes digest() {
+  public Bytes digest() {
     return Bytes.of(sum.toByteArray());
   }
 
   /** Derives the fingerprint of each state from that of the previous one. */
-  static final class Cache {
+  public static final class Cache {
     @GuardedBy("this")
     private StoredValues state = StoredValues.NONE;
 
     @GuardedBy("this")
     private Fingerprint fingerprint = EMPTY;
 
-    synchronized Fingerprint get(StoredValues next) {
+    public synchronized Fingerprint get(StoredValues next) {
       fingerprint = fingerprint.after(ConfigDiff.between(state, next));
       state = next;
       return fingerprint;

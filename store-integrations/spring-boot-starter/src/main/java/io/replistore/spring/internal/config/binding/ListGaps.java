@@ -1,4 +1,4 @@
-package io.replistore.spring.internal.config;
+package io.replistore.spring.internal.config.binding;
 
 import java.util.Arrays;
 import java.util.Collection;
@@ -23,7 +23,7 @@ import org.springframework.core.env.EnumerablePropertySource;
  * Renumbers stored lists with a missing index, because Spring Boot drops the entries after it. Only
  * a binding can tell a list from a map with numeric keys, so it is aborted at a gap and repeated.
  */
-final class ListGaps extends AbstractBindHandler {
+public final class ListGaps extends AbstractBindHandler {
   private static final Pattern ELEMENT = Pattern.compile("(?<=\\[)[^]]+|[^.\\[\\]]+");
 
   private static final Pattern INDEX = Pattern.compile("0|[1-9]\\d{0,17}");
@@ -48,7 +48,7 @@ final class ListGaps extends AbstractBindHandler {
   /**
    * Calls {@code bind}, which must pass its failures to {@link #rethrowGap}, until it finds no gap.
    */
-  static <T> T closing(StoredProperties stored, Function<StoredProperties, T> bind) {
+  public static <T> T closing(StoredProperties stored, Function<StoredProperties, T> bind) {
     while (true) {
       try {
         return bind.apply(stored);
@@ -58,7 +58,7 @@ final class ListGaps extends AbstractBindHandler {
     }
   }
 
-  static void rethrowGap(Throwable failure) {
+  public static void rethrowGap(Throwable failure) {
     if (NestedExceptionUtils.getMostSpecificCause(failure) instanceof GapException gap) {
       throw gap;
     }
@@ -79,7 +79,7 @@ final class ListGaps extends AbstractBindHandler {
     return super.onStart(name, target, context);
   }
 
-  void check(
+  public void check(
       ConfigurationPropertyName name,
       Class<?> type,
       Iterable<ConfigurationPropertySource> sources) {
@@ -93,7 +93,7 @@ final class ListGaps extends AbstractBindHandler {
       }
       if (source.containsDescendantOf(name) == ConfigurationPropertyState.PRESENT) {
         if (source.getUnderlyingSource() instanceof EnumerablePropertySource<?> origin
-            && origin.getName().equals(StorePropertySource.NAME)) {
+            && origin.getName().equals(StoredProperties.SOURCE_NAME)) {
           lists = lists == null ? findIndexes(origin) : lists;
           checkIndexes(lists.getOrDefault(name, Map.of()));
         }
@@ -107,7 +107,7 @@ final class ListGaps extends AbstractBindHandler {
       EnumerablePropertySource<?> stored) {
     Map<ConfigurationPropertyName, Map<String, MatchResult>> lists = new HashMap<>();
     for (String property : stored.getPropertyNames()) {
-      ConfigurationPropertyName name = StoredInputs.relaxed(property);
+      ConfigurationPropertyName name = ConfigurationPropertyName.adapt(property, '.');
       List<MatchResult> elements = ELEMENT.matcher(property).results().toList();
       for (int i = 0; i < Math.min(elements.size(), name.getNumberOfElements()); i++) {
         if (INDEX.matcher(elements.get(i).group()).matches()) {

@@ -1,4 +1,4 @@
-package io.replistore.core.internal.recipes.config;
+package io.replistore.core.internal.recipes.config.stored;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyValue;
@@ -20,11 +20,11 @@ import java.util.stream.Collectors;
  * @param seenAt a revision at which the store had the newest version
  * @param digest the {@link Fingerprint#digest} of that version
  * @param copy its values, if they are small. They bridge changes that no view has observed
- * @param emptySince when the {@link HistorySweeper} first found no values, or {@link
+ * @param emptySince when the {@code HistorySweeper} first found no values, or {@link
  *     Authorship#NO_TIME}
  * @param versions oldest first; never empty
  */
-record HistoryHead(
+public record HistoryHead(
     Revision seenAt, Bytes digest, Optional<Bytes> copy, long emptySince, List<Version> versions) {
 
   private static final int DIFF_BYTES_MAX = 512 << 10;
@@ -36,19 +36,19 @@ record HistoryHead(
    * @param bytes the size of its diff; 0 if that is not stored
    * @param isMerged whether it combines several writes, and so has no single author
    */
-  record Version(Revision revision, long bytes, boolean isMerged, Authorship author) {
+  public record Version(Revision revision, long bytes, boolean isMerged, Authorship author) {
     Version withoutDiff() {
       return new Version(revision, 0, isMerged, author);
     }
   }
 
   /** A history that has only {@code first}. */
-  static HistoryHead startingAt(StoredValues first, Fingerprint fingerprint) {
+  public static HistoryHead startingAt(StoredValues first, Fingerprint fingerprint) {
     Revision revision = first.entries().isEmpty() ? first.revision() : first.newestPut();
     return of(first, fingerprint, List.of(new Version(revision, 0, false, Authorship.UNKNOWN)), 0);
   }
 
-  static HistoryHead of(
+  public static HistoryHead of(
       StoredValues newest, Fingerprint fingerprint, List<Version> versions, long copyBytesMax) {
 
     Optional<Bytes> copy =
@@ -61,20 +61,20 @@ record HistoryHead(
         newest.revision(), fingerprint.digest(), copy, Authorship.NO_TIME, versions);
   }
 
-  Version newest() {
+  public Version newest() {
     return versions.getLast();
   }
 
-  boolean endsWith(ConfigContent content) {
+  public boolean endsWith(ConfigContent content) {
     return digest.equals(Fingerprint.of(content).digest());
   }
 
-  Optional<ConfigContent> copiedContent() {
+  public Optional<ConfigContent> copiedContent() {
     return copy.flatMap(ConfigDiff::decode).map(deletion -> deletion.undo(ConfigContent.EMPTY));
   }
 
   /** The version that {@code diff} makes of the newest one, resulting in {@code now}. */
-  Version next(ConfigDiff diff, long bytes, StoredValues now, Authorship author) {
+  public Version next(ConfigDiff diff, long bytes, StoredValues now, Authorship author) {
     // A delete leaves no revision, except in the key that a validated change puts with it.
     Revision marked = now.modRevision(now.prefix());
     Revision deleted = marked.isAfter(seenAt) ? marked : now.revision();
@@ -89,7 +89,7 @@ record HistoryHead(
   }
 
   /** Appends {@code version}, and drops the oldest ones that exceed the bounds. */
-  HistoryHead with(
+  public HistoryHead with(
       Version version,
       StoredValues now,
       Fingerprint fingerprint,
@@ -108,7 +108,7 @@ record HistoryHead(
     return of(now, fingerprint, kept, Math.min(COPY_BYTES_MAX, bytesMax / 4));
   }
 
-  HistoryHead withAuthors(Map<Revision, Authorship> authors) {
+  public HistoryHead withAuthors(Map<Revision, Authorship> authors) {
     List<Version> attributed =
         versions.stream()
             .map(one ->
@@ -124,17 +124,17 @@ record HistoryHead(
   }
 
   /** Notes that the store still had the newest version at {@code revision}. */
-  HistoryHead alsoSeenAt(Revision revision) {
+  public HistoryHead alsoSeenAt(Revision revision) {
     return revision.isAfter(seenAt)
         ? new HistoryHead(revision, digest, copy, emptySince, versions)
         : this;
   }
 
-  HistoryHead withEmptySince(long epochMillis) {
+  public HistoryHead withEmptySince(long epochMillis) {
     return new HistoryHead(seenAt, digest, copy, epochMillis, versions);
   }
 
-  Bytes encode(Fields.Layout layout) {
+  public Bytes encode(Fields.Layout layout) {
     Fields out = new Fields(layout).add(seenAt.value()).add(digest).add(copy).add(emptySince);
     for (Version version : versions) {
       Authorship author = version.author();
@@ -147,7 +147,7 @@ record HistoryHead(
   }
 
   /** Empty if it is damaged, or was copied from a store with higher revisions. */
-  static Optional<HistoryHead> decode(KeyValue stored) {
+  public static Optional<HistoryHead> decode(KeyValue stored) {
     return Fields.decode(
             stored.value(),
             in ->

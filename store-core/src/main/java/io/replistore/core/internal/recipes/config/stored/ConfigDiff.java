@@ -1,4 +1,4 @@
-package io.replistore.core.internal.recipes.config;
+package io.replistore.core.internal.recipes.config.stored;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.admin.ConfigChange;
@@ -15,8 +15,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** How two versions of a configuration differ, in the order of the names. */
-record ConfigDiff(List<Edit> edits) {
-  static final ConfigDiff NONE = new ConfigDiff(List.of());
+public record ConfigDiff(List<Edit> edits) {
+  public static final ConfigDiff NONE = new ConfigDiff(List.of());
 
   /** Three lengths and two flags. */
   static final int BYTES_PER_EDIT = 14;
@@ -24,10 +24,11 @@ record ConfigDiff(List<Edit> edits) {
   /** Replaces the flag of an old value that had a lease. To 0.5.0, every flag but 0 is true. */
   private static final int LEASED = 2;
 
-  record Edit(Bytes name, Optional<Bytes> before, boolean wasLeased, Optional<Bytes> after) {}
+  public record Edit(
+      Bytes name, Optional<Bytes> before, boolean wasLeased, Optional<Bytes> after) {}
 
   /** Two snapshots of a view share what has not changed, which is not visited. */
-  static ConfigDiff between(StoredValues before, StoredValues after) {
+  public static ConfigDiff between(StoredValues before, StoredValues after) {
     ViewSnapshot old = before.snapshot();
     if (old == null || !(after.snapshot() instanceof DiffableSnapshot now)) {
       return between(before.content(), after.content());
@@ -38,7 +39,7 @@ record ConfigDiff(List<Edit> edits) {
     return of(names, before.content(), after.content());
   }
 
-  static ConfigDiff between(ConfigContent before, ConfigContent after) {
+  public static ConfigDiff between(ConfigContent before, ConfigContent after) {
     Set<Bytes> names = new TreeSet<>(before.values().keySet());
     names.addAll(after.values().keySet());
     return of(names.stream(), before, after);
@@ -59,7 +60,7 @@ record ConfigDiff(List<Edit> edits) {
     return Optional.ofNullable(content.values().get(name));
   }
 
-  ConfigContent undo(ConfigContent after) {
+  public ConfigContent undo(ConfigContent after) {
     Map<Bytes, Optional<Bytes>> old = new HashMap<>();
     Map<Bytes, Boolean> leased = new HashMap<>();
     for (Edit edit : edits) {
@@ -71,13 +72,13 @@ record ConfigDiff(List<Edit> edits) {
         after.with(old).values(), name -> leased.getOrDefault(name, stillLeased.test(name)));
   }
 
-  List<ConfigChange.Edit> describe() {
+  public List<ConfigChange.Edit> describe() {
     return edits.stream()
         .map(edit -> new ConfigChange.Edit(edit.name().utf8(), edit.before(), edit.after()))
         .toList();
   }
 
-  Bytes encode(Fields.Layout layout) {
+  public Bytes encode(Fields.Layout layout) {
     Fields out = new Fields(layout);
     for (Edit edit : edits) {
       out.add(edit.name());
@@ -91,7 +92,7 @@ record ConfigDiff(List<Edit> edits) {
     return out.toBytes();
   }
 
-  static Optional<ConfigDiff> decode(Bytes stored) {
+  public static Optional<ConfigDiff> decode(Bytes stored) {
     return Fields.decode(
         stored,
         in -> {

@@ -1,4 +1,4 @@
-package io.replistore.core.internal.recipes.config;
+package io.replistore.core.internal.recipes.config.stored;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyValue;
@@ -23,16 +23,16 @@ import org.jspecify.annotations.Nullable;
  * @param values by name; never modified. The entry with the empty name is not a value
  * @param isLeased whether the value with a name has a lease or a TTL; not compared
  */
-record ConfigContent(NavigableMap<Bytes, Bytes> values, Predicate<Bytes> isLeased)
+public record ConfigContent(NavigableMap<Bytes, Bytes> values, Predicate<Bytes> isLeased)
     implements ConfigValues {
-  static final ConfigContent EMPTY = new ConfigContent(new TreeMap<>());
+  public static final ConfigContent EMPTY = new ConfigContent(new TreeMap<>());
 
-  ConfigContent(NavigableMap<Bytes, Bytes> values) {
+  public ConfigContent(NavigableMap<Bytes, Bytes> values) {
     this(values, name -> false);
   }
 
   /** The values in {@code entries}. The key that equals the prefix is not a value. */
-  static ConfigContent of(Bytes prefix, List<KeyValue> entries) {
+  public static ConfigContent of(Bytes prefix, List<KeyValue> entries) {
     TreeMap<Bytes, Bytes> values = new TreeMap<>();
     entries.forEach(entry -> values.put(name(prefix, entry.key()), entry.value()));
     Set<Bytes> leased =
@@ -44,7 +44,7 @@ record ConfigContent(NavigableMap<Bytes, Bytes> values, Predicate<Bytes> isLease
   }
 
   /** The values in {@code snapshot}, which are not copied. */
-  static ConfigContent of(Bytes prefix, ViewSnapshot snapshot) {
+  public static ConfigContent of(Bytes prefix, ViewSnapshot snapshot) {
     return new ConfigContent(
         snapshot.asMap(prefix::concat, key -> name(prefix, key), KeyValue::value),
         name -> hasLease(snapshot.asMap().get(prefix.concat(name))));
@@ -54,7 +54,7 @@ record ConfigContent(NavigableMap<Bytes, Bytes> values, Predicate<Bytes> isLease
     return entry != null && !entry.lease().isNone();
   }
 
-  static Bytes name(Bytes prefix, Bytes key) {
+  public static Bytes name(Bytes prefix, Bytes key) {
     return key.slice(prefix.length(), key.length());
   }
 
@@ -64,12 +64,12 @@ record ConfigContent(NavigableMap<Bytes, Bytes> values, Predicate<Bytes> isLease
    *
    * @throws RuntimeException if it is not valid
    */
-  <T> T readBy(ConfigReader<T> reader) {
+  public <T> T readBy(ConfigReader<T> reader) {
     return read(this, reader);
   }
 
   /** Like {@link #readBy}, for any values. */
-  static <T> T read(ConfigValues values, ConfigReader<T> reader) {
+  public static <T> T read(ConfigValues values, ConfigReader<T> reader) {
     try {
       return Objects.requireNonNull(reader.read(values), "the reader returned null");
     } catch (RuntimeException e) {
@@ -83,7 +83,7 @@ record ConfigContent(NavigableMap<Bytes, Bytes> values, Predicate<Bytes> isLease
   }
 
   /** The values, without the key that equals the prefix. */
-  NavigableMap<Bytes, Bytes> named() {
+  public NavigableMap<Bytes, Bytes> named() {
     TreeMap<Bytes, Bytes> named = new TreeMap<>(values);
     named.remove(Bytes.empty());
     return named;
@@ -97,16 +97,16 @@ record ConfigContent(NavigableMap<Bytes, Bytes> values, Predicate<Bytes> isLease
   /**
    * Whether a user has stored something in the key that equals the prefix, such as a whole file.
    */
-  boolean hasUnnamedValue() {
+  public boolean hasUnnamedValue() {
     return !unnamed().isEmpty() && KeptVersion.decode(unnamed()).isEmpty();
   }
 
-  boolean isEmpty() {
+  public boolean isEmpty() {
     return values.keySet().stream().allMatch(Bytes::isEmpty);
   }
 
   /** The content after {@code edits}; an empty edit removes the value. */
-  ConfigContent with(Map<Bytes, Optional<Bytes>> edits) {
+  public ConfigContent with(Map<Bytes, Optional<Bytes>> edits) {
     TreeMap<Bytes, Bytes> edited = new TreeMap<>(values);
     edits.forEach((name, value) ->
         value.ifPresentOrElse(put -> edited.put(name, put), () -> edited.remove(name)));

@@ -1,4 +1,4 @@
-package io.replistore.core.internal.recipes.config;
+package io.replistore.core.internal.recipes.config.stored;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** Writes and reads the numbers and length-prefixed fields of a history. */
-final class Fields {
+public final class Fields {
   /** The encoding of a record, which its first byte names. */
-  enum Layout {
+  public enum Layout {
     /** The only layout that 0.5.0 reads. */
     BINARY(1),
     /** Each byte is one character, so that applications can list all their keys as UTF-8 text. */
@@ -25,7 +25,7 @@ final class Fields {
       this.marker = marker;
     }
 
-    static Layout of(Bytes stored) {
+    public static Layout of(Bytes stored) {
       return !stored.isEmpty() && stored.asReadOnlyBuffer().get() == BINARY.marker ? BINARY : TEXT;
     }
   }
@@ -34,17 +34,17 @@ final class Fields {
 
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
 
-  Fields(Layout layout) {
+  public Fields(Layout layout) {
     this.layout = layout;
     out.write(layout.marker);
   }
 
-  Fields add(long number) {
+  public Fields add(long number) {
     out.writeBytes(ByteBuffer.allocate(Long.BYTES).putLong(number).array());
     return this;
   }
 
-  Fields add(boolean flag) {
+  public Fields add(boolean flag) {
     return addByte(flag ? 1 : 0);
   }
 
@@ -53,19 +53,19 @@ final class Fields {
     return this;
   }
 
-  Fields add(Bytes field) {
+  public Fields add(Bytes field) {
     out.writeBytes(ByteBuffer.allocate(Integer.BYTES).putInt(field.length()).array());
     out.writeBytes(field.toByteArray());
     return this;
   }
 
-  Fields add(Optional<Bytes> field) {
+  public Fields add(Optional<Bytes> field) {
     add(field.isPresent());
     field.ifPresent(this::add);
     return this;
   }
 
-  Bytes toBytes() {
+  public Bytes toBytes() {
     return layout == Layout.TEXT
         ? Bytes.utf8(out.toString(ISO_8859_1))
         : Bytes.of(out.toByteArray());

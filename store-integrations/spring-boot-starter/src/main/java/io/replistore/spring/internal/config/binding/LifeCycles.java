@@ -1,4 +1,4 @@
-package io.replistore.spring.internal.config;
+package io.replistore.spring.internal.config.binding;
 
 import java.lang.reflect.Type;
 import java.util.HashSet;
@@ -16,10 +16,10 @@ import org.springframework.util.ReflectionUtils;
  * Finds the classes that a check must not instantiate. A temporary instance would leak unless it is
  * destroyed, and destroying it can release what the real bean uses.
  */
-final class LifeCycles {
+public final class LifeCycles {
   private LifeCycles() {}
 
-  static boolean needsCleanup(Class<?> type, AbstractBeanDefinition definition) {
+  public static boolean needsCleanup(Class<?> type, AbstractBeanDefinition definition) {
     String method = definition.getDestroyMethodName();
     boolean isDeclared =
         AbstractBeanDefinition.INFER_METHOD.equals(method)
@@ -29,7 +29,7 @@ final class LifeCycles {
   }
 
   /** Includes the types of nested properties and of elements, which a binder instantiates too. */
-  static boolean needsCleanup(ResolvableType type) {
+  public static boolean needsCleanup(ResolvableType type) {
     try {
       return needsCleanup(type, new HashSet<>());
     } catch (LinkageError | TypeNotPresentException | IllegalStateException e) {

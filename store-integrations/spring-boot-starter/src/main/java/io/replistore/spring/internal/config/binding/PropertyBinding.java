@@ -1,4 +1,4 @@
-package io.replistore.spring.internal.config;
+package io.replistore.spring.internal.config.binding;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
@@ -52,7 +52,7 @@ import org.springframework.validation.beanvalidation.LocalValidatorFactoryBean;
  * <p>All beans are looked up in advance, because binding runs on the store's threads, possibly
  * while the context is still starting.
  */
-final class PropertyBinding {
+public final class PropertyBinding {
   private final ConfigurableApplicationContext context;
   private final List<ConversionService> conversions;
   private final Decryption decryption;
@@ -63,7 +63,7 @@ final class PropertyBinding {
   @GuardedBy("this")
   private @Nullable Validator beanValidator;
 
-  PropertyBinding(ConfigurableApplicationContext context) {
+  public PropertyBinding(ConfigurableApplicationContext context) {
     this.context = context;
     PaddedDurations.allowIn(context.getBeanFactory().getConversionService());
     this.decryption = new Decryption(context);
@@ -98,12 +98,12 @@ final class PropertyBinding {
         .toList();
   }
 
-  PropertySource<?> decrypted(MapPropertySource stored) {
+  public PropertySource<?> decrypted(MapPropertySource stored) {
     return decryption.of(stored);
   }
 
   /** A binder for {@code sources}. */
-  Binder binder(Iterable<PropertySource<?>> sources, BoundValues placeholders) {
+  public Binder binder(Iterable<PropertySource<?>> sources, BoundValues placeholders) {
     return new Binder(
         ConfigurationPropertySources.from(sources),
         placeholders,
@@ -116,7 +116,7 @@ final class PropertyBinding {
   /**
    * A function that creates and validates a {@code type} from the properties below {@code name}.
    */
-  <T> Function<Binder, T> creator(String name, Class<T> type) {
+  public <T> Function<Binder, T> creator(String name, Class<T> type) {
     ConfigurationProperties options =
         AnnotatedElementUtils.findMergedAnnotation(type, ConfigurationProperties.class);
     Validator[] validators =
@@ -125,14 +125,15 @@ final class PropertyBinding {
   }
 
   /** The same for a temporary instance. The annotations may come from a {@code Bean} method. */
-  Consumer<Binder> trial(Class<?> type, ConfigurationProperties options, boolean isValidated) {
+  public Consumer<Binder> trial(
+      Class<?> type, ConfigurationProperties options, boolean isValidated) {
     Validator[] validators = validators(type, isValidated);
     return binder ->
         binder.bindOrCreate(options.prefix(), Bindable.of(type), handler(options, validators));
   }
 
   /** Whether a binder has a converter or an editor that creates a {@code type} from one text. */
-  boolean convertsText(ResolvableType type) {
+  public boolean convertsText(ResolvableType type) {
     TypeDescriptor target = new TypeDescriptor(type, null, null);
     if (Stream.concat(
             conversions.stream(), Stream.of(ApplicationConversionService.getSharedInstance()))
@@ -147,7 +148,7 @@ final class PropertyBinding {
   }
 
   /** As much of {@link #trial} as is possible without an instance. */
-  BiConsumer<Binder, MutablePropertySources> declarationTrial(
+  public BiConsumer<Binder, MutablePropertySources> declarationTrial(
       Class<?> type, ConfigurationProperties options, boolean isValidated) {
     DeclarationCheck.Constraints constraints =
         isValidated && hasBeanValidation()
@@ -160,7 +161,7 @@ final class PropertyBinding {
   }
 
   /** Whether a constructor or a validator can reject a {@code type} for a missing property. */
-  boolean mayRequireProperties(Class<?> type, boolean isValidated) {
+  public boolean mayRequireProperties(Class<?> type, boolean isValidated) {
     return BindConstructorProvider.DEFAULT.getBindConstructor(type, false) != null
         || Stream.of(validators(type, isValidated)).anyMatch(one -> one.supports(type));
   }

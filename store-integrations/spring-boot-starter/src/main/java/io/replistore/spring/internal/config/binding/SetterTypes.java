@@ -1,4 +1,4 @@
-package io.replistore.spring.internal.config;
+package io.replistore.spring.internal.config.binding;
 
 import java.beans.PropertyDescriptor;
 import java.lang.annotation.Annotation;
@@ -23,13 +23,14 @@ import org.springframework.util.unit.DataSize;
  * Converts properties to the simple types of a class's setters, without creating an instance. The
  * class may be a connection pool or a client, whose constructor and setters have side effects.
  */
-record SetterTypes(Binder binder, Iterable<ConfigurationPropertySource> sources, ListGaps gaps) {
-  SetterTypes(Binder binder, Iterable<ConfigurationPropertySource> sources) {
+public record SetterTypes(
+    Binder binder, Iterable<ConfigurationPropertySource> sources, ListGaps gaps) {
+  public SetterTypes(Binder binder, Iterable<ConfigurationPropertySource> sources) {
     this(binder, sources, new ListGaps(BindHandler.DEFAULT));
   }
 
   /** Throws a {@code BindException} if a property below {@code name} cannot be converted. */
-  void check(ConfigurationPropertyName name, Class<?> type) {
+  public void check(ConfigurationPropertyName name, Class<?> type) {
     if (!hasPropertiesBelow(name)) {
       return; // also ends the recursion in a cycle of types
     }
@@ -58,7 +59,7 @@ record SetterTypes(Binder binder, Iterable<ConfigurationPropertySource> sources,
   }
 
   /** Whether {@code type} is converted from one text, without opening a resource. */
-  static boolean isSimple(Class<?> type) {
+  public static boolean isSimple(Class<?> type) {
     return BeanUtils.isSimpleValueType(type) || type == Duration.class || type == DataSize.class;
   }
 

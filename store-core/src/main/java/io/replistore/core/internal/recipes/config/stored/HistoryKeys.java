@@ -1,4 +1,4 @@
-package io.replistore.core.internal.recipes.config;
+package io.replistore.core.internal.recipes.config.stored;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
@@ -27,14 +27,14 @@ import java.util.function.UnaryOperator;
  *   /coordination-history/config/PREFIX/head          the same, in the binary layout
  *   /coordination-history/config/PREFIX/v/REVISION    the {@link ConfigDiff} of a version
  *   /coordination-history/config/PREFIX/valid/DIGEST  a {@link KeptVersion}
- *   /coordination-history/config/PREFIX/started/APP   the same, for {@link StartedVersions}
+ *   /coordination-history/config/PREFIX/started/APP   the same, for {@code StartedVersions}
  * </pre>
  *
  * <p>A history that 0.5.0 has begun stays binary, so that a rollback keeps it. The text head has a
  * key of its own, because 0.5.0 deletes the whole directory if it cannot read its head.
  */
-record HistoryKeys(Bytes prefix) {
-  static HistoryKeys named(String name) {
+public record HistoryKeys(Bytes prefix) {
+  public static HistoryKeys named(String name) {
     return new HistoryKeys(Bytes.of(name.getBytes(ISO_8859_1)));
   }
 
@@ -44,25 +44,26 @@ record HistoryKeys(Bytes prefix) {
   }
 
   /** Unlike UTF-8, this charset maps distinct prefixes to distinct names. */
-  String name() {
+  public String name() {
     return new String(prefix.toByteArray(), ISO_8859_1);
   }
 
   /** With a prefix such as "/", recording a change would be another change. */
-  boolean overlapValues() {
+  public boolean overlapValues() {
     return values().intersects(RecipeKind.CONFIG_HISTORY.all());
   }
 
-  KeyRange values() {
+  public KeyRange values() {
     return KeyRange.prefix(prefix);
   }
 
-  KeyRange all() {
+  public KeyRange all() {
     return directory().all();
   }
 
   /** Reads {@link #all}. A denial names the prefix to grant. */
-  List<KeyValue> read(KeyValueStore kv, String operation, UnaryOperator<RangeOptions> options) {
+  public List<KeyValue> read(
+      KeyValueStore kv, String operation, UnaryOperator<RangeOptions> options) {
     try {
       return kv.range(all(), options).keyValues();
     } catch (NotPermittedException e) {
@@ -76,7 +77,7 @@ record HistoryKeys(Bytes prefix) {
     }
   }
 
-  List<KeyValue> readIfPermitted(KeyValueStore kv, UnaryOperator<RangeOptions> options) {
+  public List<KeyValue> readIfPermitted(KeyValueStore kv, UnaryOperator<RangeOptions> options) {
     try {
       return kv.range(all(), options).keyValues();
     } catch (NotPermittedException e) {
@@ -84,25 +85,25 @@ record HistoryKeys(Bytes prefix) {
     }
   }
 
-  String quotedDirectory() {
+  public String quotedDirectory() {
     return MessageText.quoted(all().start().utf8());
   }
 
-  Bytes head(Fields.Layout layout) {
+  public Bytes head(Fields.Layout layout) {
     return directory().key(layout == Fields.Layout.TEXT ? "head.txt" : "head");
   }
 
-  KeyRange heads() {
+  public KeyRange heads() {
     return KeyRange.prefix(head(Fields.Layout.BINARY));
   }
 
   /** The binary head takes precedence: if both exist, 0.5.0 has begun it later. */
-  Optional<KeyValue> headIn(List<KeyValue> stored) {
+  public Optional<KeyValue> headIn(List<KeyValue> stored) {
     return stored.stream().filter(entry -> heads().contains(entry.key())).findFirst();
   }
 
   /** The conditions that {@code read} is still the head. */
-  List<Compare> isHead(Optional<KeyValue> read) {
+  public List<Compare> isHead(Optional<KeyValue> read) {
     Bytes binary = head(Fields.Layout.BINARY);
     Bytes key = read.map(KeyValue::key).orElse(head(Fields.Layout.TEXT));
     Compare unchanged =
@@ -112,41 +113,41 @@ record HistoryKeys(Bytes prefix) {
         : List.of(unchanged, Compare.modRevision(binary).isEqualTo(Revision.ZERO));
   }
 
-  RecipeKeys valid() {
+  public RecipeKeys valid() {
     return directory().inner("valid");
   }
 
   /** The keys before the {@link #valid} versions, which are in effect. */
-  KeyRange allButValid() {
+  public KeyRange allButValid() {
     return KeyRange.closedOpen(all().start(), valid().directory());
   }
 
-  UnprotectedCopies unprotected() {
+  public UnprotectedCopies unprotected() {
     return new UnprotectedCopies(this);
   }
 
-  KeyRange allStarted() {
+  public KeyRange allStarted() {
     return KeyRange.prefix(started(""));
   }
 
-  Bytes started(String application) {
+  public Bytes started(String application) {
     return directory().key("started/" + application);
   }
 
   /** Outside {@link #allButValid}, because the first value may be stored at any later time. */
-  Bytes startedWithoutValues(String application) {
+  public Bytes startedWithoutValues(String application) {
     return directory().key("without-values/" + application);
   }
 
-  KeyRange diffs() {
+  public KeyRange diffs() {
     return directory().inner("v").all();
   }
 
-  Bytes diff(Revision revision) {
+  public Bytes diff(Revision revision) {
     return directory().key("v/" + HexFormat.of().toHexDigits(revision.value()));
   }
 
-  KeyRange diffsBefore(Revision revision) {
+  public KeyRange diffsBefore(Revision revision) {
     return KeyRange.closedOpen(directory().key("v/"), diff(revision));
   }
 

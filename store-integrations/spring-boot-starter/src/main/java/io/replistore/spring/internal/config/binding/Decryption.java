@@ -1,4 +1,4 @@
-package io.replistore.spring.internal.config;
+package io.replistore.spring.internal.config.binding;
 
 import io.replistore.api.internal.Log;
 import io.replistore.core.internal.common.log.Slf4jLog;

@@ -1,4 +1,4 @@
-package io.replistore.spring.internal.config;
+package io.replistore.spring.internal.config.binding;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -26,7 +26,7 @@ class ListGapsCostTest {
     }
     AtomicInteger listings = new AtomicInteger();
     MapPropertySource source =
-        new MapPropertySource(StorePropertySource.NAME, stored) {
+        new MapPropertySource(StoredProperties.SOURCE_NAME, stored) {
           @Override
           public String[] getPropertyNames() {
             listings.incrementAndGet();

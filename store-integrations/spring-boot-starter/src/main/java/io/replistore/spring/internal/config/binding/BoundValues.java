@@ -1,4 +1,4 @@
-package io.replistore.spring.internal.config;
+package io.replistore.spring.internal.config.binding;
 
 import io.replistore.api.internal.MessageText;
 import java.util.Comparator;
@@ -16,7 +16,7 @@ import org.springframework.util.PropertyPlaceholderHelper;
  * messages of the application's converters, constructors and validators. Like {@code
  * /actuator/env}, this treats all values as secret: names do not reliably identify those that are.
  */
-final class BoundValues implements PlaceholdersResolver {
+public final class BoundValues implements PlaceholdersResolver {
   /** Shorter values would match the limits and words that a message consists of. */
   private static final int MASKED_LENGTH_MIN = 4;
 
@@ -29,7 +29,7 @@ final class BoundValues implements PlaceholdersResolver {
   private final Set<String> names = new HashSet<>();
 
   /** Looks up placeholders in {@code sources}. */
-  BoundValues(Iterable<PropertySource<?>> sources) {
+  public BoundValues(Iterable<PropertySource<?>> sources) {
     this.sources = sources;
     this.lenient =
         new PropertySourcesPlaceholdersResolver(
@@ -50,12 +50,12 @@ final class BoundValues implements PlaceholdersResolver {
   }
 
   /** Resolves as for {@code Value}, where a placeholder without a value is an error. */
-  String resolveRequired(String text) {
+  public String resolveRequired(String text) {
     return remember(STRICT.replacePlaceholders(text, this::find));
   }
 
   /** The names that placeholders have referred to so far, with or without a value. */
-  Set<String> referencedNames() {
+  public Set<String> referencedNames() {
     return Set.copyOf(names);
   }
 
@@ -79,7 +79,7 @@ final class BoundValues implements PlaceholdersResolver {
   }
 
   /** {@code message} without the recorded values. */
-  String mask(String message) {
+  public String mask(String message) {
     return values.stream()
         .filter(value -> value.length() >= MASKED_LENGTH_MIN)
         .sorted(Comparator.comparingInt(String::length).reversed())

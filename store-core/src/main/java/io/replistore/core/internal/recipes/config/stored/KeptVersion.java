@@ -1,4 +1,4 @@
-package io.replistore.core.internal.recipes.config;
+package io.replistore.core.internal.recipes.config.stored;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.Revision;
@@ -16,10 +16,10 @@ import java.util.TreeMap;
  * @param revision a revision at which the store had {@code content}
  * @param rejectedDigest the {@link #digest} of the invalid content that this copy stands in for
  */
-record KeptVersion(Revision revision, Bytes rejectedDigest, ConfigContent content) {
+public record KeptVersion(Revision revision, Bytes rejectedDigest, ConfigContent content) {
 
   /** Identifies {@code content} by its names and values. */
-  static Bytes digest(ConfigContent content) {
+  public static Bytes digest(ConfigContent content) {
     try {
       MessageDigest sha = MessageDigest.getInstance("SHA-256");
       content
@@ -40,19 +40,19 @@ record KeptVersion(Revision revision, Bytes rejectedDigest, ConfigContent conten
     sha.update(field.asReadOnlyBuffer());
   }
 
-  Bytes encode() {
+  public Bytes encode() {
     Fields out = new Fields(Fields.Layout.TEXT).add(revision.value()).add(rejectedDigest);
     content.named().forEach((name, value) -> out.add(name).add(value));
     return out.toBytes();
   }
 
   /** Whether {@code stored} is a version that stands in for the content with that digest. */
-  static boolean standsInFor(Bytes stored, Bytes digest) {
+  public static boolean standsInFor(Bytes stored, Bytes digest) {
     return decode(stored).filter(kept -> kept.rejectedDigest.equals(digest)).isPresent();
   }
 
   /** Empty if {@code stored} has an unknown layout, or was overwritten with something else. */
-  static Optional<KeptVersion> decode(Bytes stored) {
+  public static Optional<KeptVersion> decode(Bytes stored) {
     return Fields.decode(
         stored,
         in -> {

@@ -1,4 +1,4 @@
-package io.replistore.spring.internal.config;
+package io.replistore.spring.internal.config.binding;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.admin.ConfigSetting;
@@ -41,7 +41,9 @@ import org.springframework.validation.ObjectError;
  * The values under a prefix as Spring properties, and their binding errors in terms of keys. Errors
  * reach the log and the actuator, so they contain no values.
  */
-final class StoredProperties {
+public final class StoredProperties {
+  public static final String SOURCE_NAME = "replistore";
+
   private static final Log log = Slf4jLog.of(StoredProperties.class);
   private static final Pattern FILE_NAME = Pattern.compile("\\.(ya?ml|properties)$");
   private static final Pattern FILE_LINE = Pattern.compile("(?m)^[\\w.-]++(:\\s| ?=[^=\\r\\n])");
@@ -61,21 +63,21 @@ final class StoredProperties {
   private final Set<String> files = new HashSet<>();
 
   /** A stored value; {@code name} is its key without the prefix. */
-  record Entry(String name, String property, Bytes value) {
+  public record Entry(String name, String property, Bytes value) {
     /** What the application receives: editors add a byte order mark, and echo adds a line break. */
-    String text() {
+    public String text() {
       String text = Utf8Text.withoutMark(value.utf8());
       return SINGLE_LINE.matcher(text).replaceFirst("$1");
     }
   }
 
   /** No values. */
-  StoredProperties(String prefix) {
+  public StoredProperties(String prefix) {
     this(prefix, List.of(), "");
   }
 
   /** Converts {@code values}; {@code root} is prepended to each property name. */
-  StoredProperties(String prefix, ConfigValues values, String root) {
+  public StoredProperties(String prefix, ConfigValues values, String root) {
     this(
         prefix,
         values.names().stream()
@@ -117,11 +119,11 @@ final class StoredProperties {
   }
 
   /** Replaces slashes with dots, except in the brackets around a map key. */
-  static String dotted(String name) {
+  public static String dotted(String name) {
     return StringUtils.trimLeadingCharacter(name, '/').replaceAll("/(?![^\\[]*])", ".");
   }
 
-  Map<String, Object> asMap() {
+  public Map<String, Object> asMap() {
     return Collections.unmodifiableMap(properties);
   }
 
@@ -131,7 +133,7 @@ final class StoredProperties {
    *
    * @param logged the view's previous warnings, which are not repeated; updated by this call
    */
-  void warn(Predicate<String> isBound, Set<String> logged) {
+  public void warn(Predicate<String> isBound, Set<String> logged) {
     Set<String> found = new TreeSet<>();
     for (Entry entry : entries) {
       if (!Bytes.utf8(entry.value().utf8()).equals(entry.value())) {
@@ -149,27 +151,27 @@ final class StoredProperties {
     }
   }
 
-  boolean isFile(String property) {
+  public boolean isFile(String property) {
     return files.contains(property);
   }
 
   /** Whether it holds a file that Spring Boot looks up, but then skips for the keys below it. */
-  boolean isSkippedFile(String property) {
+  public boolean isSkippedFile(String property) {
     return isFile(property)
         && properties.keySet().stream().anyMatch(other -> other.startsWith(property + "."));
   }
 
-  List<Entry> entries() {
+  public List<Entry> entries() {
     return entries;
   }
 
   /** The name under which {@code property} can be stored. */
-  String keyOf(String property) {
+  public String keyOf(String property) {
     return property.substring(root.length());
   }
 
   /** Whether another key has the same property, as {@code a/b} has that of {@code a.b}. */
-  boolean isReplaced(Entry entry) {
+  public boolean isReplaced(Entry entry) {
     return !entry.name().equals(suppliers.get(entry.property()));
   }
 
@@ -178,7 +180,7 @@ final class StoredProperties {
    *
    * @param alsoUnread the names of further keys, which are determined on demand
    */
-  void report(
+  public void report(
       ConfigValues values,
       Predicate<Entry> isUnread,
       Supplier<Set<String>> alsoUnread,
@@ -192,8 +194,8 @@ final class StoredProperties {
   }
 
   /** A source of these properties that adds the names that are looked up to {@code read}. */
-  MapPropertySource recording(Set<String> read) {
-    return new MapPropertySource(StorePropertySource.NAME, asMap()) {
+  public MapPropertySource recording(Set<String> read) {
+    return new MapPropertySource(SOURCE_NAME, asMap()) {
       @Override
       public @Nullable Object getProperty(String property) {
         read.add(property);
@@ -203,26 +205,26 @@ final class StoredProperties {
   }
 
   /** Whether there is a property at or below {@code name}. */
-  boolean hasAnyIn(String name) {
+  public boolean hasAnyIn(String name) {
     ConfigurationPropertyName parent = ConfigurationPropertyName.adapt(name, '.');
     return descriptions.keySet().stream()
         .anyMatch(own -> parent.equals(own) || parent.isAncestorOf(own));
   }
 
   /** Whether a value refers to another property. */
-  boolean hasPlaceholders() {
+  public boolean hasPlaceholders() {
     return properties.values().stream().anyMatch(value -> value.toString().contains("${"));
   }
 
   /**
    * The exception for {@code problems}. It has no cause, because Spring's exceptions quote values.
    */
-  static IllegalArgumentException rejection(List<String> problems) {
+  public static IllegalArgumentException rejection(List<String> problems) {
     return new IllegalArgumentException(RejectionText.of(String.join("; ", problems)));
   }
 
   /** The key and the reason of each error in {@code failure}. */
-  List<String> explain(BindException failure, BoundValues values) {
+  public List<String> explain(BindException failure, BoundValues values) {
     Throwable cause = NestedExceptionUtils.getMostSpecificCause(failure);
     if (cause instanceof BindValidationException invalid) {
       ConfigurationPropertyName parent = invalid.getValidationErrors().getName();

@@ -1,4 +1,4 @@
-package io.replistore.spring.internal.config;
+package io.replistore.spring.internal.config.binding;
 
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Constructor;
@@ -24,9 +24,9 @@ import org.springframework.util.StringUtils;
  * @param isAssigned whether Spring Boot passes a value of exactly this type; false without a
  *     setter, or with overloads
  */
-record DeclaredProperty(String name, Bindable<?> target, boolean isAssigned) {
+public record DeclaredProperty(String name, Bindable<?> target, boolean isAssigned) {
   /** Empty for simple types and those of the JDK. */
-  static List<DeclaredProperty> of(Class<?> type) {
+  public static List<DeclaredProperty> of(Class<?> type) {
     if (SetterTypes.isSimple(type) || type.getName().startsWith("java.")) {
       return List.of();
     }
@@ -47,7 +47,7 @@ record DeclaredProperty(String name, Bindable<?> target, boolean isAssigned) {
   }
 
   /** Those of an object that exists already, whatever its constructor. */
-  static List<DeclaredProperty> ofAccessors(Class<?> type) {
+  public static List<DeclaredProperty> ofAccessors(Class<?> type) {
     return Stream.of(
             ReflectionUtils.getUniqueDeclaredMethods(type, ReflectionUtils.USER_DECLARED_METHODS))
         .filter(DeclaredProperty::isAccessor)
@@ -78,7 +78,7 @@ record DeclaredProperty(String name, Bindable<?> target, boolean isAssigned) {
         name, Bindable.of(type).withAnnotations(annotations), setters.size() == 1);
   }
 
-  ConfigurationPropertyName below(ConfigurationPropertyName parent) {
+  public ConfigurationPropertyName below(ConfigurationPropertyName parent) {
     Name renamed = target.getAnnotation(Name.class);
     String dashed = DataObjectPropertyName.toDashedForm(renamed == null ? name : renamed.value());
     return parent.append(ConfigurationPropertyName.adapt(dashed, '.'));
