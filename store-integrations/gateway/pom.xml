@@ -12,6 +12,7 @@
   <description>Lets clients of etcd v3 use a store, over gRPC and JSON.</description>
 
   <properties>
+    <jsdiff.version>8.0.4</jsdiff.version>
     <password4j.version>1.8.4</password4j.version>
   </properties>
 
@@ -107,6 +108,44 @@
       </testResource>
     </testResources>
     <plugins>
+      <!-- The console's jsdiff. As a dependency, Spring Boot would publish it below /webjars, and the
+           console could not read it on the module path. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>bundle-jsdiff</id>
+            <phase>generate-resources</phase>
+            <goals>
+              <goal>unpack</goal>
+            </goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>org.webjars.npm</groupId>
+                  <artifactId>diff</artifactId>
+                  <version>${jsdiff.version}</version>
+                  <includes>**/dist/diff.min.js,**/LICENSE,**/pom.properties</includes>
+                  <fileMappers>
+                    <fileMapper implementation="org.codehaus.plexus.components.io.filemappers.RegExpFileMapper">
+                      <pattern>.*/dist/</pattern>
+                      <replacement>io/replistore/gateway/http/console/</replacement>
+                    </fileMapper>
+                    <fileMapper implementation="org.codehaus.plexus.components.io.filemappers.RegExpFileMapper">
+                      <pattern>.*/LICENSE</pattern>
+                      <replacement>META-INF/jsdiff-LICENSE</replacement>
+                    </fileMapper>
+                  </fileMappers>
+                </artifactItem>
+              </artifactItems>
+              <outputDirectory>${project.build.outputDirectory}</outputDirectory>
+              <!-- The plugin's marker outlasts the deletion of the classes. -->
+              <overWriteReleases>true</overWriteReleases>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>

@@ -68,6 +68,41 @@ class KeysBrowserTest extends BrowserFixture {
   }
 
   @Test
+  void value_showsTheOldAndTheNewTextOfEachChange() {
+    assertMarks("{'a':1,'b':2,'c':3}", "{'a':1,'c':3}", "DEL 'b': 2,");
+    assertMarks("{'a':1,'b':2}", "{'c':3,'a':1}", "INS 'c': 3,", "DEL 'b': 2");
+    assertMarks("1000", "100", "DEL 1000", "INS 100");
+    assertMarks(
+        "{'a':1,'b':2,'c':3,'d':4,'e':5}",
+        "{'a':6,'b':2,'c':3,'d':4,'e':7}",
+        "DEL 1",
+        "INS 6",
+        "DEL 5",
+        "INS 7");
+    assertMarks("<b>", "text", "DEL <b>", "INS text");
+    String copy = "getSelection().selectAllChildren(document.querySelector('pre'));";
+    assertThat(browser.driver().executeScript(copy + "return String(getSelection())"))
+        .isEqualTo("text");
+    assertMarks("a\n".repeat(40_000), "b\n".repeat(40_000));
+    assertThat(browser.text(".value")).contains("too large to mark");
+  }
+
+  /** A single quote stands for a double one. */
+  private void assertMarks(String before, String after, String... marks) {
+    String key = "k" + before.hashCode();
+    served.put(key, before.replace('\'', '"'));
+    served.put(key, after.replace('\'', '"'));
+    go("#/keys/" + key);
+    browser.awaitText(".entry h1", key);
+    String script =
+        """
+        return [...document.querySelectorAll("pre *")].map(mark =>
+          `${mark.tagName} ${mark.textContent}`.replace(/\\s+/g, " ").trim().replaceAll('"', "'"));
+        """;
+    assertThat(browser.driver().executeScript(script)).isEqualTo(List.of(marks));
+  }
+
+  @Test
   void folderWithGaps_isRefreshedInOrder() {
     IntStream.range(0, 500).forEach(i -> served.store().kv().put("%03d".formatted(i), ""));
     go("#/keys/300");

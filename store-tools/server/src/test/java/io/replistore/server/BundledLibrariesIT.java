@@ -15,7 +15,7 @@ class BundledLibrariesIT {
     assertThat(jar.versions())
         .containsKeys("store-server", "rocksdbjni", "caffeine", "protobuf-java", "grpc-core");
     assertThat(jar.notice())
-        .contains("RocksDB", "SOFAJRaft", "gRPC", "picocli")
+        .contains("RocksDB", "SOFAJRaft", "gRPC", "picocli", "jsdiff")
         .doesNotContain("Jackson");
   }
 }

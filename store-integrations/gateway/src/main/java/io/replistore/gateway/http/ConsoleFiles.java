@@ -32,6 +32,7 @@ final class ConsoleFiles {
           "tree.js",
           "entry.js",
           "value.js",
+          "diff.min.js", // The build unpacks it from jsdiff's WebJar.
           "watch.js",
           "leases.js",
           "page.js",

@@ -1,10 +1,17 @@
 // Renders a value as text, pretty-printed JSON, or hex.
 
+import "./diff.min.js";
 import { el, size, textOf, visible } from "./text.js";
 
 /** Anything beyond this is shown on request. */
 const TEXT_MAX = 100_000;
 const BYTES_MAX = 4096;
+
+/** Limits for marking changes, because the page is frozen meanwhile. */
+const EDITS_MAX = 1000;
+const DIFF_MILLIS = 1000;
+
+const { diffLines, diffWordsWithSpace } = globalThis.Diff;
 
 const TOKENS = /"(?:[^"\\]|\\.)*"|[{}[\],:]|[^\s{}[\],:"]+/g;
 
@@ -47,32 +54,38 @@ function dump(bytes) {
   return lines.join("\n");
 }
 
-/** The changed span from `older` to `text`: its start, and its end in `text`. */
-function difference(older, text) {
-  const shorter = Math.min(older.length, text.length);
-  let start = 0;
-  while (start < shorter && older[start] === text[start]) {
-    start++;
-  }
-  let same = 0;
-  while (same < shorter - start && older.at(-1 - same) === text.at(-1 - same)) {
-    same++;
-  }
-  // Do not split a surrogate pair.
-  const isSecond = at => /[\udc00-\udfff]/.test(text[at] ?? "");
-  const end = text.length - same;
-  return [isSecond(start) ? start - 1 : start, isSecond(end) ? end + 1 : end];
+/** The text of `bytes`; undefined if they are binary. */
+function readable(bytes) {
+  const text = textOf(bytes);
+  return text === undefined || /[\u0000-\u0008\u000e-\u001f]/.test(text) ? undefined : text;
 }
 
-/** Shows `bytes`, and highlights the change if `older`, the previous version, is known. */
+/** The comma after a JSON field only tells whether another one follows. */
+const isSameField = (one, other) => one.replace(/,\n$/, "\n") === other.replace(/,\n$/, "\n");
+
+/** `text` with what was removed from `older` and added to it; undefined if that is too much. */
+function withChanges(older, text) {
+  const deadline = Date.now() + DIFF_MILLIS;
+  const limits = () => ({ maxEditLength: EDITS_MAX, timeout: deadline - Date.now() });
+  const comparator = laidOut(older) && laidOut(text) ? isSameField : undefined;
+  const lines = older.length - text.length > TEXT_MAX ? undefined : diffLines(older, text, { ...limits(), comparator });
+  const isReplaced = index => lines[index]?.removed && lines[index + 1]?.added;
+  const words = (old, now) => diffWordsWithSpace(old.value, now.value, limits()) ?? [old, now];
+  return lines
+    ?.flatMap((part, index) => (isReplaced(index) ? words(part, lines[index + 1]) : isReplaced(index - 1) ? [] : part))
+    .map(part => (part.added || part.removed ? el(part.added ? "ins" : "del", {}, visible(part.value)) : visible(part.value)));
+}
+
+/** Shows `bytes`, and marks the changes if `older`, the previous version, is known. */
 export function value(bytes, older) {
-  const text = textOf(bytes);
-  const isText = text !== undefined && !/[\u0000-\u0008\u000e-\u001f]/.test(text);
+  const text = readable(bytes);
+  const isText = text !== undefined;
   if (bytes === "") {
     return el("p", { class: "note" }, "The value is empty.");
   }
   const better = isText ? laidOut(text) : undefined;
   const box = el("pre", { tabindex: 0, "aria-label": "Value" });
+  const unmarked = el("p", { class: "note", hidden: true }, "The changes are too large to mark.");
   const bar = el("p", { class: "actions" });
   let isStored = better === undefined || better === text;
   let isWhole = bytes.length <= (isText ? TEXT_MAX : BYTES_MAX);
@@ -83,16 +96,12 @@ export function value(bytes, older) {
       return;
     }
     const now = isStored ? text : better;
-    const before = older === undefined ? undefined : textOf(older);
-    const [start, end] =
-      before === undefined || !isWhole ? [0, 0] : difference(isStored ? before : (laidOut(before) ?? before), now);
-    const shown = isWhole ? now : now.slice(0, TEXT_MAX);
-    box.replaceChildren(
-      visible(shown.slice(0, start)),
-      // If everything changed, a highlight is useless.
-      end - start < shown.length && end > start ? el("mark", {}, visible(shown.slice(start, end))) : visible(shown.slice(start, end)),
-      visible(shown.slice(end)),
-    );
+    const before = older === undefined || !isWhole ? undefined : readable(older);
+    const parts = before === undefined ? undefined : withChanges(isStored ? before : (laidOut(before) ?? before), now);
+    unmarked.hidden = before === undefined || parts !== undefined;
+    box.replaceChildren();
+    // There may be more parts than a call can have arguments.
+    (parts ?? [visible(isWhole ? now : now.slice(0, TEXT_MAX))]).forEach(part => box.append(part));
   }
 
   function action(label, change) {
@@ -117,5 +126,5 @@ export function value(bytes, older) {
     });
   }
   write();
-  return el("div", { class: "value" }, box, bar.hasChildNodes() && bar);
+  return el("div", { class: "value" }, box, unmarked, bar.hasChildNodes() && bar);
 }
