@@ -269,6 +269,11 @@ class ApplicationBrowserTest {
     browser.awaitText("dialog + dialog", "Nothing was written");
     browser.picture("config-difference-phone");
     assertThat(config.value()).isEqualTo(7);
+
+    config.close(); // As on store-server, nothing here could validate a revert.
+    browser.driver().navigate().refresh();
+    browser.awaitText("main", "use the console of a member that reads this configuration");
+    assertThat(browser.text("main")).contains("banner").doesNotContain("Revert to this");
   }
 
   @Test

@@ -23,6 +23,16 @@ class KeysBrowserTest extends BrowserFixture {
     browser.eventually(() -> assertThat(browser.text(".tree").lines()).containsExactly(rows));
   }
 
+  /** Opens the console, and shortens the pauses between its refreshes. */
+  private void openInAHurry() {
+    go("#/");
+    run("const set = setTimeout; setTimeout = (task, millis) => set(task, millis / 25)");
+  }
+
+  private Object run(String script) {
+    return browser.driver().executeScript(script);
+  }
+
   @Test
   void roleWithRanges_seesItsKeys() {
     Login root = Login.enable(served.channel());
@@ -55,6 +65,7 @@ class KeysBrowserTest extends BrowserFixture {
   @Test
   void keysChange_theTreeAndTheValueFollow() {
     List.of("a/1", "a/3", "b/1").forEach(key -> served.put(key, "old"));
+    openInAHurry();
     go("#/keys/a/1");
     awaitTree("a/", "1", "3", "b/");
     browser.awaitText(".entry pre", "old");
@@ -65,6 +76,46 @@ class KeysBrowserTest extends BrowserFixture {
     awaitTree("a/", "1", "2");
     browser.awaitText(".entry pre", "new");
     browser.awaitText(".tree [aria-selected]", "1");
+
+    browser.click(".versions a", "old");
+    browser.awaitText(".old", "Showing the value at revision");
+    run("window.pane = document.querySelector('pre')");
+    served.put("a/1", "newest");
+    // Between two refreshes of the tree lies one of the value.
+    for (String key : List.of("first", "second")) {
+      served.put(key, "");
+      browser.awaitText(".tree", key);
+    }
+    assertThat(run("return pane.isConnected")).isEqualTo(true);
+  }
+
+  @Test
+  void refresh_showsItsFailure_continues_andEndsWithThePage() {
+    served.store().leases().grant(Duration.ofHours(1));
+    served.put("key", "");
+    openInAHurry();
+    run(
+        """
+        const send = fetch;
+        fetch = (url, options) => (window.stubs[url.pathname] ?? send)(url, options);
+        window.hang = (url, { signal }) => new Promise(() => (window.pending = signal));
+        window.stubs = { "/v3/lease/leases": async () => Response.json({ leases: [{ ID: "x" }] }) };
+        """);
+    go("#/leases/");
+    browser.awaitText(".leases", "Cannot load this page");
+    run("stubs = {}");
+    browser.awaitText(".leases tbody", "no keys");
+    assertLeavingAborts("/v3/lease/timetolive");
+    go("#/keys/");
+    awaitTree("key");
+    assertLeavingAborts("/console/keys");
+  }
+
+  private void assertLeavingAborts(String path) {
+    run("window.pending = null; stubs = { '%s': hang }".formatted(path));
+    browser.eventually(() -> assertThat(run("return pending !== null")).isEqualTo(true));
+    go("#/");
+    assertThat(run("return pending.aborted")).isEqualTo(true);
   }
 
   @Test
@@ -81,8 +132,7 @@ class KeysBrowserTest extends BrowserFixture {
         "INS 7");
     assertMarks("<b>", "text", "DEL <b>", "INS text");
     String copy = "getSelection().selectAllChildren(document.querySelector('pre'));";
-    assertThat(browser.driver().executeScript(copy + "return String(getSelection())"))
-        .isEqualTo("text");
+    assertThat(run(copy + "return String(getSelection())")).isEqualTo("text");
     assertMarks("a\n".repeat(40_000), "b\n".repeat(40_000));
     assertThat(browser.text(".value")).contains("too large to mark");
   }
@@ -99,12 +149,13 @@ class KeysBrowserTest extends BrowserFixture {
         return [...document.querySelectorAll("pre *")].map(mark =>
           `${mark.tagName} ${mark.textContent}`.replace(/\\s+/g, " ").trim().replaceAll('"', "'"));
         """;
-    assertThat(browser.driver().executeScript(script)).isEqualTo(List.of(marks));
+    assertThat(run(script)).isEqualTo(List.of(marks));
   }
 
   @Test
   void folderWithGaps_isRefreshedInOrder() {
     IntStream.range(0, 500).forEach(i -> served.store().kv().put("%03d".formatted(i), ""));
+    openInAHurry();
     go("#/keys/300");
     browser.awaitText(".tree [aria-selected]", "300");
     served.store().kv().delete("001");

@@ -100,13 +100,13 @@ async function authenticate(name, password) {
 
 const json = (path, options) =>
   asUser(async headers => {
-    const signal = AbortSignal.timeout(TIMEOUT_MILLIS);
+    const signal = AbortSignal.any([AbortSignal.timeout(TIMEOUT_MILLIS), options?.signal].filter(Boolean));
     return (await send(path, { ...options, headers: { ...options?.headers, ...headers }, signal })).json();
   });
 
 /** A call of etcd's protocol, such as "kv/range". */
-export const call = (path, request = {}) =>
-  json(`v3/${path}`, { method: "POST", body: JSON.stringify(request) });
+export const call = (path, request, signal) =>
+  json(`v3/${path}`, { method: "POST", body: JSON.stringify(request), signal });
 
 /** The cluster status. */
 export const state = () => json("console/state").catch(withReadiness);
@@ -120,9 +120,9 @@ export const admin = (name, parameters = {}, method = "GET", body) =>
   json(`console/${name}?${queryOf(parameters)}`, { method, body, headers: { "Replistore-Console": "1" } });
 
 /** Keys and folders below `prefix`, starting at `from`, and where the next page starts. */
-export async function keys(prefix, from) {
+export async function keys(prefix, from, signal) {
   const query = new URLSearchParams({ prefix: btoa(prefix), from: btoa(from) });
-  const page = await json(`console/keys?${query}`);
+  const page = await json(`console/keys?${query}`, { signal });
   return { nodes: page.nodes.map(atob), next: page.next && atob(page.next) };
 }
 
@@ -165,16 +165,40 @@ export async function* stream(path, request, signal) {
 }
 
 /**
- * Repeats `action` while the tab is visible, until `signal` aborts. The action may return a longer
- * pause, as a multiple of the usual one.
+ * Repeats `action(signal)` while the tab is visible, also after a failure, which `onFailure` has to
+ * show. The action may return a longer pause, as a multiple of the usual one.
  */
-export async function poll(action, signal) {
-  while (!signal?.aborted) {
-    if (document.hidden) {
-      await new Promise(resolve => document.addEventListener("visibilitychange", resolve, { once: true }));
-    } else {
-      const pauses = (await action()) || 1;
-      await new Promise(resolve => setTimeout(resolve, pauses * EVERY_MILLIS));
+export function poller(action, onFailure) {
+  let running;
+
+  async function repeat({ signal }) {
+    while (!signal.aborted) {
+      if (document.hidden) {
+        await new Promise(resolve => document.addEventListener("visibilitychange", resolve, { once: true }));
+      } else {
+        const pauses = await action(signal).catch(failure => void (signal.aborted || onFailure(failure)));
+        await new Promise(resolve => setTimeout(resolve, (pauses || 1) * EVERY_MILLIS));
+      }
     }
   }
+
+  function start() {
+    if (!running) {
+      running = new AbortController();
+      repeat(running);
+    }
+  }
+
+  /** Aborts the action's signal. */
+  function stop() {
+    running?.abort();
+    running = undefined;
+  }
+
+  function restart() {
+    stop();
+    start();
+  }
+
+  return { start, stop, restart };
 }

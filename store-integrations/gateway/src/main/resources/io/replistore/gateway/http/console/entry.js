@@ -25,6 +25,8 @@ function path(key) {
 
 const before = version => String(BigInt(version.mod_revision) - 1n);
 
+const isOld = ({ found, newest }) => found !== undefined && found.mod_revision !== newest?.mod_revision;
+
 const isCompacted = failure => /compacted/.test(failure.message);
 
 function facts(found) {
@@ -110,12 +112,11 @@ export function entry() {
         el("p", { class: "note" }, isFolder ? "A folder: all keys with this prefix." : "Key not found."),
       ];
     }
-    const isOld = found.mod_revision !== newest?.mod_revision;
     // The versions of a recreated key do not lead back to those before its deletion.
     const isAlive = found.create_revision === newest?.create_revision;
     return [
       ...path(key),
-      isOld &&
+      isOld({ found, newest }) &&
         el(
           "p",
           { class: "old" },
@@ -142,6 +143,7 @@ export function entry() {
       const result = await read(key, revision);
       question.seen = result.newest?.mod_revision ?? NONE;
       parts = content(key, revision, result);
+      question.isOld = isOld(result);
     } catch (failure) {
       // Only other failures may end without a change of the key.
       if (failure.isDenied || isCompacted(failure)) {
@@ -157,10 +159,10 @@ export function entry() {
     }
   }
 
-  /** Redraws only after a change, which keeps the selection and the scroll position. */
+  /** Redraws only after a change, which keeps the selection and the scroll position. An old version cannot change. */
   async function refresh() {
     const question = asked;
-    if (question.isReading || question.key === "") {
+    if (question.isReading || question.isOld || question.key === "") {
       return;
     }
     // The page's frame reports a member that does not respond.

@@ -1,6 +1,6 @@
 // The keys page: the tree on one side, the selected key on the other.
 
-import { keys as nodesBelow, poll, revisionOf, session } from "./api.js";
+import { keys as nodesBelow, poller, revisionOf, session } from "./api.js";
 import { entry } from "./entry.js";
 import { el, keyOf, keyText, link } from "./text.js";
 import { tree } from "./tree.js";
@@ -43,9 +43,9 @@ export function keys() {
     ),
     chosen.element,
   );
+  const polling = poller(refresh, fail);
   let shown;
   let loaded;
-  let polling;
 
   function fail(failure) {
     problem.textContent = failure.isDenied ? "Your roles grant no read access to these keys." : failure.message;
@@ -80,9 +80,14 @@ export function keys() {
     problem.textContent = nodes.isEmpty() ? nothing : "";
   }
 
-  async function refresh() {
-    await (loaded ? loaded.then(nodes.refresh).then(noteIfEmpty) : load()).catch(fail);
-    await chosen.refresh();
+  async function refresh(signal) {
+    try {
+      await (loaded ? loaded.then(() => nodes.refresh(signal)).then(noteIfEmpty) : load());
+    } finally {
+      if (!signal.aborted) {
+        await chosen.refresh();
+      }
+    }
   }
 
   function reload() {
@@ -96,10 +101,7 @@ export function keys() {
     element.classList.toggle("chosen", !isFolder);
     path.value = keyText(key);
     chosen.show(key, revision);
-    if (!polling) {
-      polling = new AbortController();
-      poll(refresh, polling.signal);
-    }
+    polling.start();
     try {
       await load();
       if (key !== "" && shown[0] === key) {
@@ -110,11 +112,6 @@ export function keys() {
     }
   }
 
-  function hide() {
-    polling.abort();
-    polling = undefined;
-  }
-
   addEventListener("keydown", event => {
     if (event.key === "/" && element.isConnected && !event.target.closest("input")) {
       event.preventDefault();
@@ -122,5 +119,5 @@ export function keys() {
     }
   });
 
-  return { element, show, hide };
+  return { element, show, hide: polling.stop };
 }

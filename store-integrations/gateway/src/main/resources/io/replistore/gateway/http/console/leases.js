@@ -1,6 +1,6 @@
 // The leases page: remaining TTLs and attached keys.
 
-import { call, get, poll } from "./api.js";
+import { call, get, poller } from "./api.js";
 import { leaseId } from "./entry.js";
 import { duration, el, keyOf, keyText, link, number, plural } from "./text.js";
 
@@ -25,8 +25,8 @@ const explain = failure =>
   failure.isDenied ? "Permission denied: you cannot read all keys attached to leases." : failure.message;
 
 /** Asks for one lease first: without a leader, many waiting requests would take all connections. */
-async function details(ids) {
-  const detail = ID => call("lease/timetolive", { ID, keys: true });
+async function details(ids, signal) {
+  const detail = ID => call("lease/timetolive", { ID, keys: true }, signal);
   return ids.length === 0 ? [] : [await detail(ids[0]), ...(await Promise.all(ids.slice(1).map(detail)))];
 }
 
@@ -48,7 +48,7 @@ export function leases() {
   let keysLimit; // For the chosen lease.
   let wanted; // The text in the URL.
   let chosen;
-  let polling;
+  const polling = poller(read, fail);
 
   async function go(event) {
     event.preventDefault();
@@ -61,12 +61,12 @@ export function leases() {
 
   function showMore() {
     limit += AT_ONCE;
-    restart();
+    polling.restart();
   }
 
   function showMoreKeys() {
     keysLimit += KEYS_AT_ONCE;
-    restart();
+    polling.restart();
   }
 
   function attached({ ID: id, keys = [] }) {
@@ -100,13 +100,11 @@ export function leases() {
       notes.push(explain(failure));
       return otherwise;
     };
-    const ids = await call("lease/leases").then(({ leases = [] }) => leases.map(lease => lease.ID), orNote(undefined));
+    const ids = await call("lease/leases", {}, signal).then(({ leases = [] }) => leases.map(lease => lease.ID), orNote(undefined));
     // The linked lease comes first.
     const shown = [...new Set([chosen, ...(ids ?? []).slice(0, limit)].filter(Boolean))];
-    const all = await details(shown).catch(orNote(shown.map(ID => ({ ID, isUnknown: true }))));
-    if (signal.aborted) {
-      return undefined;
-    }
+    const all = await details(shown, signal).catch(orNote(shown.map(ID => ({ ID, isUnknown: true }))));
+    signal.throwIfAborted();
     // Some may have expired meanwhile.
     const alive = all.filter(lease => lease.TTL !== "-1");
     if (wanted && !alive.some(lease => lease.ID === chosen)) {
@@ -122,21 +120,21 @@ export function leases() {
     return Math.ceil(alive.reduce((sum, lease) => sum + (lease.keys?.length ?? 0), ids?.length ?? 0) / ITEMS_PER_PAUSE);
   }
 
-  function restart() {
-    polling?.abort();
-    polling = new AbortController();
-    const { signal } = polling;
-    poll(() => read(signal), signal);
+  function fail(failure) {
+    title.textContent = "Leases";
+    note.textContent = `Cannot load this page: ${failure.message}.`;
+    table.hidden = true;
+    more.hidden = true;
   }
 
   return {
     element,
-    hide: () => polling.abort(),
+    hide: polling.stop,
     show(key) {
       wanted = key;
       chosen = parseId(key);
       keysLimit = KEYS_AT_ONCE;
-      restart();
+      polling.restart();
     },
   };
 }

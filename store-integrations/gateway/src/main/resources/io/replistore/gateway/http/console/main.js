@@ -1,7 +1,7 @@
 // The page frame: routes between views, and polls the cluster status while the page is
 // viewed.
 
-import { poll, session, state } from "./api.js";
+import { poller, session, state } from "./api.js";
 import { application, expireApplication, warnings } from "./application.js";
 import { configurations } from "./configurations.js";
 import { jobs } from "./jobs.js";
@@ -57,29 +57,28 @@ function whyOutdated({ leader, absence, members, self }) {
 }
 
 async function look() {
-  if (!document.hidden) {
-    try {
-      const cluster = await state();
-      const reason = whyOutdated(cluster);
-      outdated.hidden = !reason;
-      outdated.textContent = reason ? `${reason}. The data on this page may be outdated.` : "";
-      const now = { ...cluster, application: await application(cluster) };
-      lastSeen = new Date();
-      offline.hidden = true;
-      document.querySelector("#cluster").textContent = now.cluster;
-      const count = warnings(now.application).length;
-      document.title = `${count > 0 ? `(${count}) ` : ""}${now.cluster} – Replistore`;
-      views.overview.update(now);
-    } catch (failure) {
-      expireApplication();
-      offline.hidden = false;
-      offline.textContent = lastSeen
-        ? `Last updated at ${lastSeen.toLocaleTimeString()}: ${failure.message}. Retrying.`
-        : `Cannot load the cluster state: ${failure.message}. Retrying.`;
-    }
-  }
+  const cluster = await state();
+  const reason = whyOutdated(cluster);
+  outdated.hidden = !reason;
+  outdated.textContent = reason ? `${reason}. The data on this page may be outdated.` : "";
+  const now = { ...cluster, application: await application(cluster) };
+  lastSeen = new Date();
+  offline.hidden = true;
+  document.querySelector("#cluster").textContent = now.cluster;
+  const count = warnings(now.application).length;
+  document.title = `${count > 0 ? `(${count}) ` : ""}${now.cluster} – Replistore`;
+  views.overview.update(now);
 }
 
+function showOffline(failure) {
+  expireApplication();
+  offline.hidden = false;
+  offline.textContent = lastSeen
+    ? `Last updated at ${lastSeen.toLocaleTimeString()}: ${failure.message}. Retrying.`
+    : `Cannot load the cluster state: ${failure.message}. Retrying.`;
+}
+
+const polling = poller(look, showOffline);
 let known = session.user;
 
 function showUser() {
@@ -96,10 +95,10 @@ user.querySelector("button").addEventListener("click", () => session.end());
 addEventListener("session", showUser);
 addEventListener("operation", () => {
   expireApplication();
-  look();
+  polling.restart();
 });
 addEventListener("hashchange", route);
-document.addEventListener("visibilitychange", look);
+document.addEventListener("visibilitychange", polling.restart);
 showUser();
 route();
-poll(look);
+polling.start();

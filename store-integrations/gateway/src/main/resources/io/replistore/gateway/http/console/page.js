@@ -1,12 +1,11 @@
 // The frame of the application's pages: title, filter, polling, paging and errors. All their
 // state is in the URL, except for whether values are revealed.
 
-import { admin } from "./api.js";
+import { admin, poller } from "./api.js";
 import { operate } from "./operations.js";
 import { el, link } from "./text.js";
 import { empty, label, withQuery } from "./widgets.js";
 
-const EVERY_MILLIS = 5_000;
 const DESTRUCTIVE = ["discard", "dismiss", "dismiss-job", "erase-history"];
 const OFF = "Operations are off. Enable them with --console-operations, replistore.gateway.console-operations or consoleOperations().";
 
@@ -38,8 +37,7 @@ export function page(options) {
 class Visit {
   hasConfigChanges = false;
   #options;
-  #timer;
-  #round = 0;
+  #polling = poller(signal => this.#load(signal), failure => this.#show([], `Cannot load this page: ${failure.message}.`));
   #isOver = false;
   #hasOperations = false;
   #reveal = false;
@@ -129,23 +127,26 @@ class Visit {
     return el("button", { type: "button", class: "quiet", title: "Values may be secret", onclick }, this.#reveal ? "Mask values" : "Reveal values");
   }
 
-  async refresh() {
-    const { list, detail = list, isPolled = true } = this.#options;
-    const round = ++this.#round;
-    clearTimeout(this.#timer);
-    const { parts, failure } = await (this.key ? detail : list)(this).then(parts => ({ parts }), failure => ({ failure }));
-    if (this.#isOver || round !== this.#round) {
-      return;
-    }
-    this.#problem.textContent = failure ? `Cannot load this page: ${failure.message}.` : "";
-    this.#draw(el("div", { class: "content" }, parts?.flat()));
-    if (isPolled) {
-      this.#schedule();
+  refresh() {
+    // An operation may complete after the user has left.
+    if (!this.#isOver) {
+      this.#polling.restart();
     }
   }
 
-  #schedule() {
-    this.#timer = setTimeout(() => (document.hidden ? this.#schedule() : this.refresh()), EVERY_MILLIS);
+  async #load(signal) {
+    const { list, detail = list } = this.#options;
+    const parts = await (this.key ? detail : list)(this);
+    signal.throwIfAborted();
+    this.#show(parts, "");
+  }
+
+  #show(parts, problem) {
+    this.#problem.textContent = problem;
+    this.#draw(el("div", { class: "content" }, parts.flat()));
+    if (this.#options.isPolled === false) {
+      this.#polling.stop();
+    }
   }
 
   /** Keeps the keyboard focus, and the selection if nothing has changed. */
@@ -161,6 +162,6 @@ class Visit {
 
   end() {
     this.#isOver = true;
-    clearTimeout(this.#timer);
+    this.#polling.stop();
   }
 }

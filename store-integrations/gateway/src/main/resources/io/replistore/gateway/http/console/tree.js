@@ -72,29 +72,29 @@ class Branch {
   }
 
   /** Reads the rows between the gaps again, and those of the open folders. */
-  async refresh() {
+  async refresh(signal) {
     const gaps = this.rows().filter(row => row.isGap);
     const starts = ["", ...gaps.map(gap => gap.until)];
     for (const [index, from] of starts.entries()) {
       const until = gaps[index]?.from;
       if (from !== undefined && from !== until) {
-        await this.update(from, until);
+        await this.update(from, until, signal);
       }
     }
     for (const row of this.rows()) {
-      await row.branch?.refresh();
+      await row.branch?.refresh(signal);
     }
   }
 
   /** Adds and removes rows from `from` up to `until`. The others stay, with the focus. */
-  async update(from, until) {
+  async update(from, until, signal) {
     const isInside = key => key !== undefined && key >= from && (until === undefined || key < until);
     const inside = () => this.rows().filter(row => isInside(row.node));
     const countMax = inside().length + (inside().length < GROWING_ROWS_MAX ? NEW_ROWS_MAX : 0);
     const missing = new Set();
     let next = from;
     while (isInside(next) && missing.size < countMax) {
-      const page = await keys(this.prefix, next);
+      const page = await keys(this.prefix, next, signal);
       page.nodes.filter(isInside).forEach(node => missing.add(node));
       ({ next } = page);
     }
@@ -161,8 +161,8 @@ export function tree(onFailure) {
     focusable(root.rows()[0]?.anchor);
   }
 
-  async function refresh() {
-    await root.refresh();
+  async function refresh(signal) {
+    await root.refresh(signal);
     focusable(element.querySelector('[role="treeitem"][tabindex="0"]') ?? root.rows()[0]?.anchor);
   }
 
