@@ -21,6 +21,7 @@ import io.replistore.core.internal.recipes.partition.PartitionContract;
 import io.replistore.core.internal.recipes.queue.QueueContract;
 import io.replistore.core.internal.recipes.registry.RegistryContract;
 import io.replistore.core.internal.recipes.stm.StmContract;
+import io.replistore.core.internal.recipes.stm.StmScopeContract;
 import io.replistore.core.internal.recipes.topic.TopicContract;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -173,6 +174,14 @@ abstract class RecipesOnServer {
 
   @Nested
   class Stms extends StmContract {
+    @Override
+    protected ReplicatedStore open() {
+      return openPart();
+    }
+  }
+
+  @Nested
+  class StmScopes extends StmScopeContract {
     @Override
     protected ReplicatedStore open() {
       return openPart();

@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Optional;
 
 /** Implements {@link Admin#problems} for a stub, from the lists that it returns. */
-final class ListedProblems {
+public final class ListedProblems {
   private ListedProblems() {}
 
-  static List<Problem> of(Admin admin) {
+  public static List<Problem> of(Admin admin) {
     ProblemCheck check = new ProblemCheck(Instant.now(), _ -> Optional.empty());
     check.recipes(
         new ProblemCheck.Lists(

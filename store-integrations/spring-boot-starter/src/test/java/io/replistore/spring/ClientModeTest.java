@@ -26,6 +26,7 @@ import io.replistore.gateway.shaded.grpc.ManagedChannel;
 import io.replistore.gateway.shaded.grpc.netty.NettyChannelBuilder;
 import io.replistore.micrometer.ReplistoreMetrics;
 import io.replistore.raft.TlsConfig;
+import io.replistore.spring.config.StoredPropertiesFixture;
 import io.replistore.spring.internal.actuator.ClientEndpoint;
 import io.replistore.spring.internal.actuator.WebOperations;
 import java.nio.file.Path;

@@ -47,7 +47,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-class ReplistoreAutoConfigurationTest {
+public class ReplistoreAutoConfigurationTest {
   static final ApplicationContextRunner RUNNER =
       new ApplicationContextRunner()
           .withConfiguration(
@@ -56,7 +56,7 @@ class ReplistoreAutoConfigurationTest {
                   ReplistoreJacksonAutoConfiguration.class,
                   ReplistoreActuatorAutoConfiguration.class));
 
-  static final ApplicationContextRunner MEMORY =
+  public static final ApplicationContextRunner MEMORY =
       RUNNER.withPropertyValues("replistore.mode=memory");
 
   @TempDir Path directory;

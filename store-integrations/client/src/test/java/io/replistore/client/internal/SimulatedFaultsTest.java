@@ -4,10 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.replistore.api.KeyRange;
-import io.replistore.api.Revision;
-import io.replistore.api.StoreLimits;
 import io.replistore.api.cluster.MemberId;
-import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.internal.ExtensionNames;
 import io.replistore.api.kv.Op;
@@ -15,25 +12,15 @@ import io.replistore.api.kv.PutResult;
 import io.replistore.api.kv.RangeOptions;
 import io.replistore.api.kv.RangeResult;
 import io.replistore.api.lease.LeaseId;
-import io.replistore.api.watch.WatchListener;
-import io.replistore.api.watch.WatchOptions;
-import io.replistore.api.watch.WatchSignal;
 import io.replistore.api.watch.Watcher;
 import io.replistore.client.internal.SimulatedServers.Condition;
-import io.replistore.client.internal.request.KeyValueRequests;
 import io.replistore.client.internal.request.LeaseRequests;
-import io.replistore.client.internal.route.Calls;
 import io.replistore.client.internal.route.Login;
-import io.replistore.client.internal.route.Position;
 import io.replistore.client.internal.route.Router;
 import io.replistore.client.internal.transport.Target;
-import io.replistore.client.internal.watch.Watchers;
-import io.replistore.core.internal.common.memory.MemoryBudget;
 import io.replistore.core.internal.common.time.Deadline;
-import io.replistore.core.internal.common.time.RevisionAges;
 import io.replistore.core.internal.common.util.Futures;
 import io.replistore.core.internal.recipes.runtime.RequestFailures;
-import io.replistore.gateway.shaded.grpc.Status;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -41,13 +28,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -55,103 +40,11 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Endpoint choice, retries and watch resumption, in simulated time. Only the jitter is unseeded.
- */
-class SimulatedFaultsTest {
-  private static final Duration TIMEOUT = Duration.ofSeconds(5);
-  private static final List<String> KEYS = List.of("a", "b", "c");
-
-  private final Random random = new Random();
-  private final SimulatedServers servers = new SimulatedServers(random);
-  private final SimulatedLoop loop = servers.loop;
-  private final Position position = new Position(new RevisionAges(loop, () -> {}));
-  private final Login login = new Login(Optional.empty(), loop, loop);
-  private final Router router =
-      new Router(
-          IntStream.of(1, 2, 3).mapToObj(port -> new Target("host", port)).toList(),
-          servers,
-          login,
-          position);
-  private final StoreLimits limits = StoreLimits.DEFAULT;
-  private final Watchers watchers =
-      new Watchers(loop, router, login, position, limits, MemoryBudget.onHeap());
-  private final Calls calls =
-      new Calls(loop, router, login, position, limits, MemoryBudget.onHeap());
-  private final KeyValueRequests requests =
-      new KeyValueRequests(
-          calls, position, new LeaseRequests(calls, position, limits), watchers, limits);
-
-  static IntStream seeds() {
-    return IntStream.rangeClosed(1, Integer.getInteger("replistore.seeds", 20));
-  }
-
-  private void start(int seed) {
-    random.setSeed(seed);
-    router.start();
-    loop.advance(Duration.ofMillis(100 + random.nextInt(2_000)));
-  }
-
-  private SimulatedServers.Member current() {
-    return servers.members.get(router.current().address().target().port() - 1);
-  }
-
-  private CompletableFuture<PutResult> put(String key) {
-    return requests.put((Op.Put) Op.put(key, ""), Deadline.after(TIMEOUT, loop));
-  }
-
+/** Endpoint choice and random faults, in simulated time. */
+class SimulatedFaultsTest extends SimulatedClientFixture {
   private CompletableFuture<RangeResult> read(UnaryOperator<RangeOptions> options) {
     return requests.range(
         (Op.Range) Op.range(KeyRange.single("a"), options), Deadline.after(TIMEOUT, loop));
-  }
-
-  private void setAll(Condition condition) {
-    servers.members.forEach(member -> member.set(condition));
-  }
-
-  /** Checks each signal against the history. */
-  private final class Checked implements WatchListener {
-    final String key = KEYS.get(random.nextInt(KEYS.size()));
-    final Watcher watcher;
-    final List<Object> violations = new ArrayList<>();
-    long progressed;
-    long next = 1 + random.nextInt(servers.revision() + 2);
-
-    Checked() {
-      watcher =
-          watchers.open(
-              KeyRange.single(key), WatchOptions.DEFAULT.from(Revision.of(next)), this, loop);
-    }
-
-    @Override
-    public void onSignal(WatchSignal signal) {
-      long covered =
-          signal instanceof WatchSignal.Events events
-              ? events.revision().value()
-              : signal instanceof WatchSignal.Progress progress ? progress.revision().value() : -1;
-      List<Long> expected =
-          LongStream.rangeClosed(next, covered)
-              .filter(at -> servers.history.get((int) at).equals(key))
-              .boxed()
-              .toList();
-      if (covered < next - 1
-          || !signal.events().stream()
-              .map(event -> event.revision().value())
-              .toList()
-              .equals(expected)) {
-        violations.add(signal + " instead of " + expected + " from " + next);
-      }
-      next = covered + 1;
-      progressed = signal instanceof WatchSignal.Progress ? covered : progressed;
-    }
-
-    void assertComplete() {
-      watcher.resume();
-      watcher.requestProgress();
-      loop.advance(Duration.ofSeconds(3));
-      assertThat(violations).isEmpty();
-      assertThat(next).isEqualTo(servers.revision() + 1);
-    }
   }
 
   @ParameterizedTest
@@ -201,52 +94,6 @@ class SimulatedFaultsTest {
     assertThat(reads).allMatch(read -> read.getNow(false));
     checked.forEach(Checked::assertComplete);
     assertThat(position.epoch()).isZero();
-  }
-
-  @Test
-  void stalledWatcherOfAQuietKey_needsNoHistoryBeforeItsFirstChange() {
-    start(1);
-    Checked checked = new Checked();
-    servers.put("last");
-    loop.advance(TIMEOUT);
-
-    checked.watcher.suspend();
-    loop.advance(TIMEOUT);
-    servers.put("other");
-    int first = servers.put(checked.key);
-    loop.advance(TIMEOUT);
-
-    checked.assertComplete();
-    assertThat(servers.lastWatchStart).isEqualTo(first);
-  }
-
-  @Test
-  void suspendedWatcher_keepsItsServerWatch_untilItStallsAndDropsItsEvents() {
-    start(1);
-    Checked checked = new Checked();
-    servers.put("last");
-    loop.advance(TIMEOUT);
-    servers.lastWatchStart = 0;
-
-    checked.watcher.suspend();
-    servers.put(checked.key);
-    loop.advance(Duration.ofMillis(900));
-    checked.watcher.resume();
-    loop.advance(Duration.ofMillis(900));
-    assertThat(checked.next).isEqualTo(servers.revision() + 1);
-    assertThat(servers.lastWatchStart).isZero();
-
-    checked.watcher.suspend();
-    int dropped = servers.put(checked.key);
-    loop.advance(Duration.ofMillis(300));
-    checked.watcher.requestProgress();
-    loop.advance(Duration.ofSeconds(2));
-    servers.put("other");
-    checked.watcher.resume();
-    loop.advance(Duration.ofSeconds(2));
-    assertThat(servers.lastWatchStart).isEqualTo(dropped);
-    assertThat(checked.progressed).isGreaterThanOrEqualTo(dropped);
-    assertThat(checked.violations).isEmpty();
   }
 
   @ParameterizedTest
@@ -447,31 +294,6 @@ class SimulatedFaultsTest {
   }
 
   @Test
-  void endpointStopsApplying_aClientThatOnlyWatchesMoves() {
-    start(1);
-    Checked checked = new Checked();
-    current().isStalled = true;
-
-    KEYS.forEach(servers::put);
-    loop.advance(Duration.ofSeconds(15));
-
-    checked.assertComplete();
-  }
-
-  @Test
-  void quietWatcher_resumesAfterTheWritesToOtherKeys_whichMayBeCompacted() {
-    start(1);
-    var _ = watchers.open(KeyRange.single("quiet"), WatchOptions.DEFAULT, signal -> {}, loop);
-    KEYS.forEach(servers::put);
-    loop.advance(Duration.ofSeconds(3));
-
-    current().set(Condition.DOWN);
-    loop.advance(Duration.ofSeconds(2));
-
-    assertThat(servers.lastWatchStart).isEqualTo(servers.revision() + 1);
-  }
-
-  @Test
   void serverIsBusyWithOtherLogins_theFirstLoginWaits_andSoDoesTheRetryOfALaterOne() {
     start(1);
     servers.loginTime = Duration.ofSeconds(12);
@@ -519,122 +341,6 @@ class SimulatedFaultsTest {
     }
 
     assertThat(servers.calls - before).isLessThan(30);
-  }
-
-  @Test
-  void historyIsRolledBack_anIdleWatcherEndsAsCompacted() {
-    start(1);
-    KEYS.forEach(servers::put);
-    loop.advance(Duration.ofSeconds(2));
-    CompletableFuture<WatchSignal> signal = new CompletableFuture<>();
-    var _ = watchers.open(KeyRange.single("a"), WatchOptions.DEFAULT, signal::complete, loop);
-
-    servers.rollBack();
-    loop.advance(Duration.ofSeconds(5));
-
-    assertThat(signal).isCompletedWithValueMatching(WatchSignal.Compacted.class::isInstance);
-    assertThat(position.revision()).isOne();
-  }
-
-  private void setHistories(long... ids) {
-    servers.members.forEach(member -> member.historyId = ids[member.id - 1]);
-  }
-
-  /** A put that is applied, and whose endpoint fails before it responds. */
-  private CompletableFuture<PutResult> putWithoutResponse(Condition fault) {
-    CompletableFuture<PutResult> write = put("k");
-    while (!servers.history.contains("k")) {
-      loop.advance(Duration.ofNanos(1_000));
-    }
-    current().set(fault);
-    return write;
-  }
-
-  @ParameterizedTest
-  @MethodSource("seeds")
-  void gatewaysFailOneAtATime_everyWriteSucceedsExactlyOnce(int seed) {
-    setHistories(5, 5, 5);
-    start(seed);
-    loop.advance(Duration.ofSeconds(1));
-    Map<String, CompletableFuture<PutResult>> writes = new HashMap<>();
-    for (int fault = 0; fault < 10; fault++) {
-      for (int i = 0; i < 20; i++) {
-        writes.put(fault + "/" + i, put(fault + "/" + i));
-        loop.advance(Duration.ofNanos(random.nextInt(500_000)));
-      }
-      current().set(Condition.values()[1 + random.nextInt(3)]);
-      loop.advance(Duration.ofMillis(random.nextInt(8_000)));
-      setAll(Condition.UP);
-      loop.advance(TIMEOUT);
-    }
-
-    assertThat(servers.history).containsOnlyOnceElementsOf(writes.keySet());
-    writes.forEach((key, write) ->
-        assertThat(write)
-            .isCompletedWithValueMatching(
-                put -> put.revision().value() == servers.history.indexOf(key)));
-    assertThat(position.epoch()).as("a retry's old revision is no rollback").isZero();
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "no leader",
-        "too many requests",
-        "permission denied",
-        "database space exceeded",
-        "request is too large"
-      })
-  void retryIsRejected_theOutcomeStaysUnknown(String text) {
-    setHistories(5, 5, 5);
-    start(1);
-    CompletableFuture<PutResult> write = putWithoutResponse(Condition.DOWN);
-    servers.members.forEach(
-        member -> member.rejection = Status.UNKNOWN.withDescription("etcdserver: " + text));
-    loop.advance(TIMEOUT);
-
-    assertThatThrownBy(() -> write.getNow(null)).hasCauseInstanceOf(IndeterminateException.class);
-  }
-
-  @ParameterizedTest
-  @ValueSource(longs = {0, 6})
-  void downgradeOrRestoreBetweenAttempts_theWriteIsNotRepeated(long history) {
-    setHistories(5, 5, 5);
-    start(1);
-    CompletableFuture<PutResult> write = putWithoutResponse(Condition.DOWN);
-    setHistories(history, history, history);
-    loop.advance(TIMEOUT);
-
-    assertThatThrownBy(() -> write.getNow(null)).hasCauseInstanceOf(IndeterminateException.class);
-    assertThat(servers.history).containsOnlyOnce("k");
-  }
-
-  @ParameterizedTest
-  @MethodSource("seeds")
-  void oneOtherGatewayIsUpgraded_theRetryFindsIt(int seed) {
-    setHistories(5, 5, 5);
-    start(seed);
-    loop.advance(Duration.ofSeconds(1));
-    servers.members.get(current().id % 3).historyId = 0;
-    CompletableFuture<PutResult> write = putWithoutResponse(Condition.PAUSED);
-    loop.advance(TIMEOUT);
-
-    assertThat(write).isCompleted();
-    assertThat(servers.history).containsOnlyOnce("k");
-  }
-
-  @Test
-  void rollingUpgradeAndRollback_failNoWrite_andAreNoNewHistory() {
-    start(1);
-    for (int step = 0; step < 6; step++) {
-      servers.members.get(step % 3).historyId = step < 3 ? 5 : 0;
-      CompletableFuture<PutResult> write = put("w" + step);
-      loop.advance(Duration.ofSeconds(20));
-
-      assertThat(write).isCompleted();
-      assertThat(router.endpoints()).allMatch(endpoint -> endpoint.failure() == null);
-    }
-    assertThat(position.epoch()).isZero();
   }
 
   @ParameterizedTest

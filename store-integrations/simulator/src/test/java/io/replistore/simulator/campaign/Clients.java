@@ -23,9 +23,9 @@ import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /** The processes that use the cluster through gateways, and those gateways. */
-final class Clients {
+public final class Clients {
   /** How a client finds the gateways. */
-  enum Routing {
+  public enum Routing {
     /** One name, with an address for each member. */
     HEADLESS_SERVICE,
     /** One address, at which each connection reaches any member. */
@@ -52,7 +52,7 @@ final class Clients {
   }
 
   /** Starts the clients of the plan. {@code application} runs at each start of one. */
-  void start(BiConsumer<SimulatedProcess, ReplicatedStore> application) {
+  public void start(BiConsumer<SimulatedProcess, ReplicatedStore> application) {
     for (Routing routing : plan.clients()) {
       processes.add(
           simulation.process(
@@ -97,31 +97,31 @@ final class Clients {
   }
 
   /** Runs in the process of a member. */
-  void openGateway(ReplicatedStore member) {
+  public void openGateway(ReplicatedStore member) {
     if (!plan.clients().isEmpty()) {
       gateways.put(member, new SimulatedGateway(member, addressOf(member.cluster().self().name())));
     }
   }
 
   /** Runs in the process of a member. */
-  void closeGateway(ReplicatedStore member) {
+  public void closeGateway(ReplicatedStore member) {
     Optional.ofNullable(gateways.remove(member)).ifPresent(SimulatedGateway::close);
   }
 
-  boolean hasGateway(ReplicatedStore store) {
+  public boolean hasGateway(ReplicatedStore store) {
     return gateways.containsKey(store);
   }
 
-  List<SimulatedProcess> processes() {
+  public List<SimulatedProcess> processes() {
     return List.copyOf(processes);
   }
 
   /** Every process that runs the application: the members, and then the clients. */
-  List<SimulatedProcess> instances() {
+  public List<SimulatedProcess> instances() {
     return Stream.<SimulatedProcess>concat(cluster.members().stream(), processes.stream()).toList();
   }
 
-  SimulatedProcess instanceOf(ReplicatedStore store) {
+  public SimulatedProcess instanceOf(ReplicatedStore store) {
     String name = store.cluster().self().name();
     return instances().stream()
         .filter(instance -> instance.name().equals(name))
@@ -130,7 +130,7 @@ final class Clients {
   }
 
   /** The store of a member or a client. Waits while the process is starting. */
-  ReplicatedStore storeOf(SimulatedProcess instance) {
+  public ReplicatedStore storeOf(SimulatedProcess instance) {
     if (instance instanceof SimulatedMember member) {
       return member.store();
     }
@@ -141,7 +141,7 @@ final class Clients {
   }
 
   /** Kills a member or a client, and starts it again a little later. */
-  void crash(SimulatedProcess instance) {
+  public void crash(SimulatedProcess instance) {
     instance.kill();
     stores.remove(instance);
     dice.sleepUpTo(2_000);

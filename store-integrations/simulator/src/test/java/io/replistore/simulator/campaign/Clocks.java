@@ -4,7 +4,7 @@ import io.replistore.simulator.device.ClockDrift;
 import java.time.Duration;
 
 /** Whether the monotonic clocks of one seed drift, and whether its sessions allow for that. */
-enum Clocks {
+public enum Clocks {
   EXACT,
   DRIFTING,
   DRIFTING_WITH_MARGIN;
@@ -17,12 +17,12 @@ enum Clocks {
   }
 
   /** Whether a holder with a slow clock may consider its session alive after it has expired. */
-  boolean allowOverlap() {
+  public boolean allowOverlap() {
     return this == DRIFTING;
   }
 
   /** The smallest margin that suffices: what the slowest clock loses in one TTL. */
-  Duration safetyMargin(Duration ttl) {
+  public Duration safetyMargin(Duration ttl) {
     return this == DRIFTING_WITH_MARGIN
         ? ttl.minusMillis((long) (ttl.toMillis() * ClockDrift.SLOWEST))
         : Duration.ZERO;

@@ -36,19 +36,19 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Operates a cluster while faults are injected, and retries as an operator's script would. */
-final class ClusterOperator {
+public final class ClusterOperator {
   private static final Duration POLL = Duration.ofMillis(300);
 
-  final Simulation simulation;
-  final Dice dice;
-  final Deployment deployment;
-  final SimulatedCluster cluster;
+  public final Simulation simulation;
+  public final Dice dice;
+  public final Deployment deployment;
+  public final SimulatedCluster cluster;
   private final Set<Fault> kinds = EnumSet.allOf(Fault.class);
   private final Executor injector;
   private String lastFailure = "none";
 
   /** {@code injector} runs each fault and each heal. */
-  ClusterOperator(Simulation simulation, Deployment deployment, Executor injector) {
+  public ClusterOperator(Simulation simulation, Deployment deployment, Executor injector) {
     this.simulation = simulation;
     this.deployment = deployment;
     this.injector = injector;
@@ -79,19 +79,19 @@ final class ClusterOperator {
   }
 
   /** Runs {@code work} beside faults that destroy no data. It must finish once they have ended. */
-  void duringFaults(Duration duration, Runnable... work) {
+  public void duringFaults(Duration duration, Runnable... work) {
     List<FutureTask<?>> running = Stream.of(work).<FutureTask<?>>map(this::start).toList();
     inject(duration, false);
     running.forEach(this::finish);
   }
 
   /** Runs all {@code work} concurrently. Each must finish within the recovery time. */
-  void inTime(Runnable... work) {
+  public void inTime(Runnable... work) {
     Stream.of(work).<FutureTask<?>>map(this::start).toList().forEach(this::finish);
   }
 
   /** A failure ends the seed at once, or a later timeout would hide it. */
-  FutureTask<?> start(Runnable work) {
+  public FutureTask<?> start(Runnable work) {
     FutureTask<?> task =
         new FutureTask<>(
             () -> {
@@ -107,7 +107,7 @@ final class ClusterOperator {
     return task;
   }
 
-  void finish(FutureTask<?> task) {
+  public void finish(FutureTask<?> task) {
     try {
       task.get(SimulatedCluster.RECOVERY_TIME.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
@@ -118,22 +118,23 @@ final class ClusterOperator {
   }
 
   /** Repeats {@code request} on any member until it succeeds. */
-  void retry(Consumer<ReplicatedStore> request) {
+  public void retry(Consumer<ReplicatedStore> request) {
     retry(cluster.members(), request);
   }
 
-  void retry(List<? extends SimulatedProcess> members, Consumer<ReplicatedStore> request) {
+  public void retry(List<? extends SimulatedProcess> members, Consumer<ReplicatedStore> request) {
     while (!attempt(dice.pick(members), request)) {
       simulation.sleep(POLL);
     }
   }
 
-  void onEach(Consumer<ReplicatedStore> request) {
+  public void onEach(Consumer<ReplicatedStore> request) {
     cluster.members().forEach(member -> retry(List.of(member), request));
   }
 
   /** Repeats {@code request} on {@code members}, in random order, until it has a result. */
-  <T> T await(List<SimulatedMember> members, Function<ReplicatedStore, Optional<T>> request) {
+  public <T> T await(
+      List<SimulatedMember> members, Function<ReplicatedStore, Optional<T>> request) {
     while (true) {
       Optional<T> result = query(dice.pick(members), request).flatMap(found -> found);
       if (result.isPresent()) {
@@ -144,14 +145,14 @@ final class ClusterOperator {
   }
 
   /** Repeats {@code request} on any member until it succeeds, within the recovery time. */
-  <T> T get(Function<ReplicatedStore, T> request) {
+  public <T> T get(Function<ReplicatedStore, T> request) {
     AtomicReference<T> result = new AtomicReference<>();
     inTime(() -> retry(store -> result.set(request.apply(store))));
     return result.get();
   }
 
   /** False after a failure that faults explain. Any other failure is thrown. */
-  boolean attempt(SimulatedProcess member, Consumer<ReplicatedStore> request) {
+  public boolean attempt(SimulatedProcess member, Consumer<ReplicatedStore> request) {
     return query(
             member,
             store -> {
@@ -162,7 +163,7 @@ final class ClusterOperator {
   }
 
   /** Empty after a failure that faults explain. Any other failure is thrown. */
-  <T> Optional<T> query(SimulatedProcess member, Function<ReplicatedStore, T> request) {
+  public <T> Optional<T> query(SimulatedProcess member, Function<ReplicatedStore, T> request) {
     try {
       return member.isPaused()
           ? Optional.empty()
@@ -178,7 +179,7 @@ final class ClusterOperator {
   }
 
   /** Waits until the members are exactly the processes, all are healthy, and so many vote. */
-  void awaitVoters(int count) {
+  public void awaitVoters(int count) {
     List<String> names = cluster.members().stream().map(SimulatedMember::name).sorted().toList();
     var _ =
         await(
@@ -202,19 +203,19 @@ final class ClusterOperator {
   }
 
   /** The processes that vote now. */
-  List<SimulatedMember> voters() {
+  public List<SimulatedMember> voters() {
     return get(store -> store.cluster().membership().list()).stream()
         .filter(Member::voter)
         .map(member -> cluster.member(member.id().name()))
         .toList();
   }
 
-  List<SimulatedMember> othersThan(Collection<? extends SimulatedProcess> excluded) {
+  public List<SimulatedMember> othersThan(Collection<? extends SimulatedProcess> excluded) {
     return cluster.members().stream().filter(member -> !excluded.contains(member)).toList();
   }
 
   /** Returns when all of {@code members} are down, although a heal may restart them meanwhile. */
-  void shutDown(List<SimulatedMember> members) {
+  public void shutDown(List<SimulatedMember> members) {
     if (dice.oneIn(2)) {
       members.forEach(SimulatedMember::stop);
     }
@@ -224,7 +225,7 @@ final class ClusterOperator {
   }
 
   /** Restarts all members with the default options, except for {@code changes}. */
-  void redeploy(Consumer<RaftStoreConfig.Builder> changes) {
+  public void redeploy(Consumer<RaftStoreConfig.Builder> changes) {
     deployment.setOptions((name, config) -> {
       Tuning.DEFAULTS.applyTo(config);
       changes.accept(config);
@@ -234,12 +235,12 @@ final class ClusterOperator {
   }
 
   /** Waits until {@code condition} holds on {@code member}, within the recovery time. */
-  void until(SimulatedMember member, Predicate<ReplicatedStore> condition) {
+  public void until(SimulatedMember member, Predicate<ReplicatedStore> condition) {
     inTime(() -> await(List.of(member), store -> Optional.of(store).filter(condition)));
   }
 
   /** Repeats {@code request} on {@code member} until it succeeds, within the recovery time. */
-  void on(SimulatedMember member, Consumer<ReplicatedStore> request) {
+  public void on(SimulatedMember member, Consumer<ReplicatedStore> request) {
     inTime(() -> retry(List.of(member), request));
   }
 
@@ -247,7 +248,7 @@ final class ClusterOperator {
    * Waits until health reports a recipe as blocked by {@code cause}, and no longer after the
    * release.
    */
-  void releaseOnceBlocked(SimulatedMember member, String cause, Runnable release) {
+  public void releaseOnceBlocked(SimulatedMember member, String cause, Runnable release) {
     Predicate<ReplicatedStore> isBlocked =
         store -> store.cluster().localHealth().reason().contains(cause);
     until(member, isBlocked);
@@ -255,12 +256,12 @@ final class ClusterOperator {
     until(member, isBlocked.negate());
   }
 
-  void makeLeader(SimulatedMember voter) {
+  public void makeLeader(SimulatedMember voter) {
     on(voter, store -> store.cluster().transferLeadership(MemberId.of(voter.name())));
   }
 
   /** A voter other than the leader. */
-  SimulatedMember follower() {
+  public SimulatedMember follower() {
     SimulatedMember leader = cluster.leader();
     return dice.pick(voters().stream().filter(voter -> voter != leader).toList());
   }
@@ -282,7 +283,7 @@ final class ClusterOperator {
   }
 
   /** An operation takes milliseconds, so the other faults rarely begin in the middle of one. */
-  void perhapsCrashSoon(Supplier<SimulatedMember> victims) {
+  public void perhapsCrashSoon(Supplier<SimulatedMember> victims) {
     if (dice.oneIn(3)) {
       var _ = start(() -> crashSoon(victims.get()));
     }

@@ -7,6 +7,7 @@ import io.replistore.simulator.Internals;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.SimulatedMember;
 import io.replistore.simulator.Simulation;
+import io.replistore.simulator.campaign.fault.SmallVolumes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -24,13 +25,13 @@ import org.jspecify.annotations.Nullable;
  * The processes and their configuration, as an operator maintains them. A process reads its
  * configuration when it starts, and options are never removed.
  */
-final class Deployment {
-  static final String CLUSTER_NAME = "mixed";
+public final class Deployment {
+  public static final String CLUSTER_NAME = "mixed";
 
-  final Plan plan;
-  final SimulatedCluster cluster;
-  final BackupFolder backups;
-  final Clients clients;
+  public final Plan plan;
+  public final SimulatedCluster cluster;
+  public final BackupFolder backups;
+  public final Clients clients;
   private final Simulation simulation;
 
   /** Includes retired members, which stay in the lists of the others. */
@@ -46,7 +47,7 @@ final class Deployment {
   private boolean isBootstrapped;
   private int usedAddresses;
 
-  Deployment(Simulation simulation, Plan plan, ClusterOptions.Application application) {
+  public Deployment(Simulation simulation, Plan plan, ClusterOptions.Application application) {
     this.simulation = simulation;
     this.plan = plan;
     backups = new BackupFolder(simulation.process("backups", process -> {}).disk().directory());
@@ -55,11 +56,11 @@ final class Deployment {
   }
 
   /** Adds a process that is down. It joins the cluster unless it becomes a founder. */
-  SimulatedMember add() {
+  public SimulatedMember add() {
     return add(nameOf(addresses.size()));
   }
 
-  SimulatedMember add(String name) {
+  public SimulatedMember add(String name) {
     addresses.put(name, newAddress());
     SimulatedMember added =
         Internals.add(cluster, name, config -> prepare(name, configure(name, config)));
@@ -73,44 +74,44 @@ final class Deployment {
     return String.valueOf((char) ('a' + number % 26)).repeat(1 + number / 26);
   }
 
-  String newAddress() {
+  public String newAddress() {
     usedAddresses++;
     return plan.isLoopback()
         ? "127.0.0.1:" + (7000 + usedAddresses)
         : "10.0.0." + usedAddresses + ":7400";
   }
 
-  String addressOf(SimulatedMember member) {
+  public String addressOf(SimulatedMember member) {
     return addresses.get(member.name());
   }
 
   /** Takes effect at the next start of {@code member}. */
-  void move(SimulatedMember member) {
+  public void move(SimulatedMember member) {
     addresses.put(member.name(), newAddress());
     simulation.note(member + " moves to " + addressOf(member));
   }
 
-  void setFounders(List<SimulatedMember> members) {
+  public void setFounders(List<SimulatedMember> members) {
     founders = members.stream().map(SimulatedMember::name).toList();
     addedPeers.clear();
   }
 
   /** Takes effect at the next start of each founder. */
-  void addToPeers(SimulatedMember member) {
+  public void addToPeers(SimulatedMember member) {
     simulation.note("operator: adds " + member + " to peers");
     addedPeers.add(member.name());
   }
 
-  boolean isFounder(SimulatedMember member) {
+  public boolean isFounder(SimulatedMember member) {
     return founders.contains(member.name());
   }
 
-  int founderCount() {
+  public int founderCount() {
     return founders.size();
   }
 
   /** As an operator who wants an empty cluster. */
-  void deleteBackups() {
+  public void deleteBackups() {
     try {
       for (String file : backups.list()) {
         backups.delete(file);
@@ -121,21 +122,21 @@ final class Deployment {
   }
 
   /** While false, {@code neverBootstraps} is not set. */
-  void setBootstrapped(boolean isDone) {
+  public void setBootstrapped(boolean isDone) {
     isBootstrapped = isDone;
   }
 
   /** Overrides the options of the plan, by the name of the member. */
-  void setOptions(BiConsumer<String, RaftStoreConfig.Builder> byName) {
+  public void setOptions(BiConsumer<String, RaftStoreConfig.Builder> byName) {
     options = byName;
   }
 
-  void finalizeUpgradeAfter(Duration window) {
+  public void finalizeUpgradeAfter(Duration window) {
     simulation.note("operator: sets finalizeUpgradeAfter=" + window);
     rollbackWindow = window;
   }
 
-  void forceNewCluster(String point) {
+  public void forceNewCluster(String point) {
     simulation.note("operator: sets forceNewCluster=" + point);
     recoveryPoint = point;
   }
@@ -143,14 +144,14 @@ final class Deployment {
   /**
    * Whether empty members never bootstrap a second cluster while {@code survivor} is unreachable.
    */
-  boolean waitsFor(SimulatedMember survivor) {
+  public boolean waitsFor(SimulatedMember survivor) {
     return isFounder(survivor) || (plan.neverBootstraps() && !plan.restores());
   }
 
   /**
    * Runs {@code command} in the process before its store is opened, until it has completed once.
    */
-  void beforeOpen(SimulatedMember member, Consumer<RaftStoreConfig> command) {
+  public void beforeOpen(SimulatedMember member, Consumer<RaftStoreConfig> command) {
     commands.put(member, command);
   }
 
@@ -175,7 +176,8 @@ final class Deployment {
   }
 
   /** The configuration of member {@code name} if it ran at {@code address}. */
-  RaftStoreConfig.Builder configure(String name, String address, RaftStoreConfig.Builder config) {
+  public RaftStoreConfig.Builder configure(
+      String name, String address, RaftStoreConfig.Builder config) {
     config.clusterName(CLUSTER_NAME).self(name, address).allowPlaintextOutsideLoopback();
     plan.tuning().applyTo(config);
     Function<String, String> entry =

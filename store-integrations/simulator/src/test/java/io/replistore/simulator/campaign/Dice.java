@@ -8,36 +8,36 @@ import java.util.Collections;
 import java.util.List;
 
 /** The random choices of a seed. */
-record Dice(Simulation simulation) {
-  int below(int bound) {
+public record Dice(Simulation simulation) {
+  public int below(int bound) {
     return simulation.random().nextInt(bound);
   }
 
-  boolean oneIn(int chances) {
+  public boolean oneIn(int chances) {
     return below(chances) == 0;
   }
 
-  <T> T pick(List<T> choices) {
+  public <T> T pick(List<T> choices) {
     return choices.get(below(choices.size()));
   }
 
   /** A choice that is listed several times is more likely. */
-  int oneOf(int... choices) {
+  public int oneOf(int... choices) {
     return choices[below(choices.length)];
   }
 
   /** {@code extreme} in one of three cases. */
-  <T> T either(T usual, T extreme) {
+  public <T> T either(T usual, T extreme) {
     return oneIn(3) ? extreme : usual;
   }
 
-  <T> List<T> some(Collection<T> choices, int count) {
+  public <T> List<T> some(Collection<T> choices, int count) {
     List<T> shuffled = new ArrayList<>(choices);
     Collections.shuffle(shuffled, simulation.random());
     return shuffled.subList(0, Math.min(count, shuffled.size()));
   }
 
-  void sleepUpTo(int millis) {
+  public void sleepUpTo(int millis) {
     simulation.sleep(Duration.ofNanos(simulation.random().nextLong(millis * 1_000_000L)));
   }
 }

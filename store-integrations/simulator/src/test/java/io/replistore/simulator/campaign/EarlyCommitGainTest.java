@@ -13,6 +13,7 @@ import io.replistore.simulator.SimulatedMember;
 import io.replistore.simulator.Simulation;
 import io.replistore.simulator.campaign.PairedRuns.Measured;
 import io.replistore.simulator.campaign.PairedRuns.Results;
+import io.replistore.simulator.campaign.fault.Slowness;
 import io.replistore.simulator.device.World;
 import java.io.IOException;
 import java.nio.file.Path;

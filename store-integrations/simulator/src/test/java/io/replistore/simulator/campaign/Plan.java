@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param hasSmallVolumes whether the disks have sizes; otherwise their free space is unknown
  * @param clients how each client finds the gateways; without clients, members have none
  */
-record Plan(
+public record Plan(
     int voters,
     boolean hasLearner,
     int episodes,
@@ -55,7 +55,7 @@ record Plan(
   }
 
   /** Voters on one machine with default options, for a test that chooses the incident itself. */
-  static Plan ofDefaults(
+  public static Plan ofDefaults(
       int voters, Optional<Duration> gracePeriod, List<Clients.Routing> clients) {
     return new Plan(
         voters,
@@ -72,7 +72,7 @@ record Plan(
         Tuning.DEFAULTS);
   }
 
-  boolean hasAutopilot() {
+  public boolean hasAutopilot() {
     return gracePeriod.isPresent();
   }
 }

@@ -11,6 +11,7 @@ import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.SimulatedMember;
 import io.replistore.simulator.Simulation;
 import io.replistore.simulator.campaign.PairedRuns.Measured;
+import io.replistore.simulator.campaign.fault.Slowness;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -14,6 +14,8 @@ import io.replistore.simulator.Simulated;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.SimulatedMember;
 import io.replistore.simulator.Simulation;
+import io.replistore.simulator.campaign.fault.LastingFault;
+import io.replistore.simulator.campaign.fault.Slowness;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

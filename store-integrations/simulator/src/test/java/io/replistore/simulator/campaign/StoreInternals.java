@@ -26,7 +26,7 @@ import java.util.function.UnaryOperator;
 public final class StoreInternals {
   private StoreInternals() {}
 
-  static LocalState state(ReplicatedStore store) {
+  public static LocalState state(ReplicatedStore store) {
     return (LocalState) get(store, "state");
   }
 
@@ -36,13 +36,13 @@ public final class StoreInternals {
   }
 
   /** The last committed entry that the member's own log has stored; 0 without a Raft node. */
-  static long durableIndex(ReplicatedStore store) {
+  public static long durableIndex(ReplicatedStore store) {
     JRaftNode node = node(store);
     return node == null ? 0 : node.progress().durableIndex();
   }
 
   /** Whether the storage has changes of a batch that is not committed yet. */
-  static boolean hasPartialBatch(ReplicatedStore store) {
+  public static boolean hasPartialBatch(ReplicatedStore store) {
     MvccStore data = state(store).store();
     try (StorageSnapshot snapshot = ((OrderedStorage) get(data, "storage")).snapshot();
         StorageIterator later =
@@ -52,7 +52,7 @@ public final class StoreInternals {
   }
 
   /** The lease of the session that recipes share; it lasts until the store is closed. */
-  static Optional<LeaseId> defaultSession(ReplicatedStore store) {
+  public static Optional<LeaseId> defaultSession(ReplicatedStore store) {
     Object shared =
         ((AtomicReference<?>) get(get(get(store, "frontend"), "sessions"), "shared")).get();
     return Optional.ofNullable((CompletableFuture<?>) shared)
@@ -62,7 +62,7 @@ public final class StoreInternals {
   }
 
   /** Makes all later timers of {@code store} pass through a wrapper of its clock. */
-  static <T extends Ticker> T wrapClock(ReplicatedStore store, Function<Ticker, T> wrapper) {
+  public static <T extends Ticker> T wrapClock(ReplicatedStore store, Function<Ticker, T> wrapper) {
     Ticker scoped = state(store).ticker();
     T wrapped = wrapper.apply((Ticker) get(scoped, "clock"));
     try {
@@ -127,7 +127,7 @@ public final class StoreInternals {
   }
 
   /** The newest revision that a suspended member had applied; 0 while it serves. */
-  static long revisionBeforeReopen(ReplicatedStore store) {
+  public static long revisionBeforeReopen(ReplicatedStore store) {
     return (Long) get(get(state(store).hub(), "registry"), "newestBeforeHold");
   }
 }

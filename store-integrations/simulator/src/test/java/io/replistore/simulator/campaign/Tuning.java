@@ -6,6 +6,8 @@ import io.replistore.api.maintenance.AutoCompaction;
 import io.replistore.core.internal.common.memory.MemoryBudget;
 import io.replistore.core.internal.frontend.StoreSettings;
 import io.replistore.raft.RaftStoreConfig;
+import io.replistore.simulator.campaign.fault.LogFiller;
+import io.replistore.simulator.campaign.workload.RecipeWorkload;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -16,7 +18,7 @@ import java.util.OptionalLong;
  *
  * @param fillsLogMemory whether the limits allow {@link LogFiller}
  */
-record Tuning(
+public record Tuning(
     int electionMillis,
     boolean leaderLeaseReads,
     int snapshotEntries,
@@ -30,7 +32,7 @@ record Tuning(
     AutoCompaction compaction,
     StoreLimits limits,
     Clocks clocks) {
-  static final Tuning DEFAULTS =
+  public static final Tuning DEFAULTS =
       new Tuning(
           1_000,
           false,
@@ -98,12 +100,12 @@ record Tuning(
     return corruptionCheckMillis > 0 && corruptionCheckMillis < 10_000;
   }
 
-  boolean takesSnapshotsOften() {
+  public boolean takesSnapshotsOften() {
     return snapshotEntries < DEFAULTS.snapshotEntries
         || snapshotLogBytes < DEFAULTS.snapshotLogBytes;
   }
 
-  boolean hasTinyQuota() {
+  public boolean hasTinyQuota() {
     return limits.quotaBytes() < StoreLimits.DEFAULT.quotaBytes();
   }
 
