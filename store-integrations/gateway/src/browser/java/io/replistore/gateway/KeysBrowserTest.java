@@ -87,6 +87,8 @@ class KeysBrowserTest extends BrowserFixture {
       browser.awaitText(".tree", key);
     }
     assertThat(run("return pane.isConnected")).isEqualTo(true);
+    served.store().kv().delete("a/1");
+    browser.awaitText(".old", "The key has since been deleted.");
   }
 
   @Test

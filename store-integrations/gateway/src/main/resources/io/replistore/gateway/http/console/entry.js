@@ -159,15 +159,17 @@ export function entry() {
     }
   }
 
-  /** Redraws only after a change, which keeps the selection and the scroll position. An old version cannot change. */
+  /** Redraws only after a change, which keeps the selection and the scroll position. */
   async function refresh() {
     const question = asked;
-    if (question.isReading || question.isOld || question.key === "") {
+    if (question.isReading || question.key === "") {
       return;
     }
     // The page's frame reports a member that does not respond.
-    const now = await revisionOf(question.key).catch(failure => (failure.isDenied ? NONE : question.seen));
-    if (asked === question && (now ?? NONE) !== question.seen) {
+    const now = (await revisionOf(question.key).catch(failure => (failure.isDenied ? NONE : question.seen))) ?? NONE;
+    // An old version cannot change, but its pane says whether the key still exists.
+    const hasChanged = question.isOld ? (now === NONE) !== (question.seen === NONE) : now !== question.seen;
+    if (asked === question && hasChanged) {
       await show(question.key, question.revision);
     }
   }

@@ -56,12 +56,14 @@ function whyOutdated({ leader, absence, members, self }) {
   return absence ?? (!leader ? "There is no leader" : condition === "healthy" ? undefined : `This member is ${condition}`);
 }
 
-async function look() {
+async function look(signal) {
   const cluster = await state();
+  signal.throwIfAborted();
   const reason = whyOutdated(cluster);
   outdated.hidden = !reason;
   outdated.textContent = reason ? `${reason}. The data on this page may be outdated.` : "";
   const now = { ...cluster, application: await application(cluster) };
+  signal.throwIfAborted();
   lastSeen = new Date();
   offline.hidden = true;
   document.querySelector("#cluster").textContent = now.cluster;
