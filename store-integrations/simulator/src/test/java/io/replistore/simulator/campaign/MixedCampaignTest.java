@@ -253,6 +253,8 @@ class MixedCampaignTest {
       }
       if (plan.tuning().clocks() == Clocks.DRIFTING_WITH_MARGIN) {
         disturb(aimed::atSlowHolder);
+      } else if (plan.tuning().clocks() == Clocks.EXACT && dice.oneIn(3)) {
+        disturb(aimed::atLateResponses);
       }
       RecipeWorkload target =
           dice.pick(recipes.stream().filter(RecipeWorkload::hasCriticalSteps).toList());

@@ -2,6 +2,8 @@ package io.replistore.simulator.campaign.fault;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.coordination.HeldLock;
+import io.replistore.api.coordination.Session;
+import io.replistore.api.coordination.SessionRecipes;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.simulator.Internals;
@@ -18,12 +20,14 @@ import io.replistore.simulator.campaign.check.Holders;
 import io.replistore.simulator.campaign.check.WriteProbe;
 import io.replistore.simulator.campaign.workload.RecipeWorkload;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Faults at the moments that leases and reads must survive, which random faults rarely hit. Each
@@ -201,14 +205,48 @@ public final class AimedFaults {
         Collections.min(
             operator.othersThan(List.of(leader)),
             Comparator.comparingLong(this::measureAMillisecond));
+    takeOver(
+        lockOn(slow, ReplicatedStore::coordination), slow, leader, () -> network.isolate(slow));
+  }
+
+  /**
+   * Cuts the renewals of a holder whose last responses are still on their way. Its session has no
+   * safety margin, which would hide a TTL that begins with a response.
+   */
+  public void atLateResponses() {
+    SimulatedMember leader = cluster.leader();
+    SimulatedMember late = dice.pick(operator.othersThan(List.of(leader)));
+    List<Session> sessions = new ArrayList<>();
+    HeldLock held =
+        lockOn(
+            late,
+            store -> {
+              sessions.add(
+                  store
+                      .coordination()
+                      .openSession(o -> o.ttl(RecipeWorkload.TTL).safetyMargin(Duration.ZERO)));
+              return sessions.getLast();
+            });
+    network.delay(leader, late, Duration.ofMillis(300), Duration.ofMillis(600));
+    simulation.sleep(RecipeWorkload.TTL.dividedBy(2));
+    takeOver(
+        held,
+        late,
+        leader,
+        () -> operator.othersThan(List.of(late)).forEach(other -> network.cut(late, other)));
+    operator.attempt(late, store -> sessions.forEach(Session::close));
+  }
+
+  /** {@code first} must count as lost when the leader has acquired its lock after the fault. */
+  private void takeOver(
+      HeldLock first, SimulatedMember member, SimulatedMember leader, Runnable fault) {
     Holders holders =
         new Holders(simulation, operator.deployment.plan.tuning()::clocks, "the probe lock", 1);
-    HeldLock first = lockOn(slow);
     Holders.Holder holder = holders.add(first, 1);
-    injector.execute(() -> network.isolate(slow));
-    HeldLock second = lockOn(leader);
+    injector.execute(fault);
+    HeldLock second = lockOn(leader, ReplicatedStore::coordination);
     leader.call(holders.add(second, 1)::observe);
-    slow.call(holder::observe);
+    member.call(holder::observe);
     operator.attempt(leader, store -> second.close());
     injector.execute(cluster::heal);
   }
@@ -220,12 +258,13 @@ public final class AimedFaults {
     return (member.call(System::nanoTime) - own) / simulation.elapsed().minus(start).toMillis();
   }
 
-  private HeldLock lockOn(SimulatedMember member) {
+  private HeldLock lockOn(
+      SimulatedMember member, Function<ReplicatedStore, SessionRecipes> session) {
     CompletableFuture<HeldLock> held = new CompletableFuture<>();
     operator.inTime(() ->
         operator.retry(
             List.of(member),
-            store -> held.complete(store.coordination().lock("probe").lock(PROBE_TTL))));
+            store -> held.complete(session.apply(store).lock("probe").lock(PROBE_TTL))));
     return held.join();
   }
 
