@@ -211,7 +211,9 @@ final class QueueWorkload extends RecipeWorkload {
 
   private void runWorker(ReplicatedStore store, ItemQueue queue) {
     boolean timesOut = oneIn(2);
-    AtomicBoolean mayAbandon = new AtomicBoolean(timesOut);
+    AtomicBoolean isClosing = new AtomicBoolean();
+    BooleanSupplier isStoreClosing = closingOf(store); // which drains the worker too
+    BooleanSupplier mayAbandon = () -> timesOut || isClosing.get() || isStoreClosing.getAsBoolean();
     QueueWorker worker =
         queue.worker(
             claim -> handle(store, claim, mayAbandon),
@@ -225,24 +227,25 @@ final class QueueWorkload extends RecipeWorkload {
       try {
         rest(15_000);
       } finally {
-        mayAbandon.set(true);
+        isClosing.set(true);
       }
     }
   }
 
   /** A worker can forgive only a claim whose handler it has abandoned, or that is left to it. */
-  private void handle(ReplicatedStore store, Claim claim, AtomicBoolean mayAbandon) {
+  private void handle(ReplicatedStore store, Claim claim, BooleanSupplier mayAbandon) {
     Item item = items.get(claim.utf8());
     check(item != null, "an unknown item: " + claim.utf8());
     Delivery delivery = item.stay(claim).ledger.onDelivery(claim);
     try {
       handleItem(store, claim, item, mayAbandon);
     } finally {
-      delivery.cost = claim.isHeld() || mayAbandon.get() ? Cost.EITHER : Cost.CHARGED;
+      delivery.cost = mayAbandon.getAsBoolean() || claim.isHeld() ? Cost.EITHER : Cost.CHARGED;
     }
   }
 
-  private void handleItem(ReplicatedStore store, Claim claim, Item item, AtomicBoolean mayAbandon) {
+  private void handleItem(
+      ReplicatedStore store, Claim claim, Item item, BooleanSupplier mayAbandon) {
     defect.accept(store);
     boolean[] isLeftToWorker = {false};
     attempt(() -> {
@@ -257,7 +260,7 @@ final class QueueWorkload extends RecipeWorkload {
     if (isLeftToWorker[0]) {
       item.possibleCompletions++;
       if (claim.isHeld()) { // so nothing has released it before
-        item.stay(claim).finished.put(claim.deliveries(), mayAbandon::get);
+        item.stay(claim).finished.put(claim.deliveries(), mayAbandon);
       }
     } else if (hasDelays) {
       throw new IllegalStateException("the handler fails, unless it has ended the claim");

@@ -16,6 +16,7 @@ import io.replistore.api.lease.LeaseStatus;
 import io.replistore.api.lease.Leases;
 import io.replistore.core.internal.engine.state.Availability;
 import io.replistore.simulator.Fault;
+import io.replistore.simulator.Internals;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.SimulatedMember;
 import io.replistore.simulator.SimulatedProcess;
@@ -193,6 +194,17 @@ public abstract class RecipeWorkload {
   final boolean isClient(ReplicatedStore store) {
     String name = store.cluster().self().name();
     return clients.processes().stream().anyMatch(client -> client.name().equals(name));
+  }
+
+  /** Tells whether the member of {@code part} has begun to close its store, and stays true. */
+  final BooleanSupplier closingOf(ReplicatedStore part) {
+    String name = part.cluster().self().name();
+    Optional<SimulatedProcess> own =
+        instances().stream().filter(instance -> instance.name().equals(name)).findAny();
+    boolean[] hasBegun = {false};
+    return () ->
+        hasBegun[0] |=
+            own.orElse(null) instanceof SimulatedMember member && Internals.isStopping(member);
   }
 
   public Set<Fault> excludedFaults() {
