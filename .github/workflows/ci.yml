@@ -23,7 +23,7 @@ jobs:
     timeout-minutes: 90
     # .ci/run installs Debian's packages, and the disk tests mount loop devices.
     container:
-      image: debian:12
+      image: debian:${{ matrix.job == 'windows' && '13' || '12' }} # That job needs Wine 10.
       options: --privileged --init
       volumes:
         - /dev:/dev
