@@ -34,7 +34,7 @@ final class BackgroundReading<T> {
   /** Where and when readings run. {@code isCurrent} is false while the store's data may be old. */
   record Context(Executor executor, LongSupplier nanos, BooleanSupplier isCurrent) {}
 
-  private record Result<T>(@Nullable T value, long startNanos, long nextNanos) {}
+  private record Result<T>(@Nullable T value, long startNanos, long tookNanos, long nextNanos) {}
 
   private final String subject;
   private final Supplier<T> source;
@@ -49,7 +49,7 @@ final class BackgroundReading<T> {
     this.source = source;
     this.context = context;
     long now = context.nanos.getAsLong();
-    last = new Result<>(null, now, now);
+    last = new Result<>(null, now, 0, now);
     nextLogNanos = now;
   }
 
@@ -95,8 +95,11 @@ final class BackgroundReading<T> {
 
   private void finish(@Nullable T value, long start) {
     long end = context.nanos.getAsLong();
-    long pause = Math.min((end - start) * PAUSE_FACTOR, PAUSE_MAX.toNanos());
-    last = new Result<>(value, start, end + Math.max(pause, PAUSE_MIN.toNanos()));
+    long took = end - start;
+    // One slow reading, such as the first after a start, must not freeze the gauges.
+    long cost = Math.min(took, last.tookNanos);
+    long pause = Math.clamp(cost * PAUSE_FACTOR, PAUSE_MIN.toNanos(), PAUSE_MAX.toNanos());
+    last = new Result<>(value, start, took, end + pause);
     runningSinceNanos = null;
     isRunning.set(false);
   }

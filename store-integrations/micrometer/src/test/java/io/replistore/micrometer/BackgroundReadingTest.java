@@ -58,14 +58,26 @@ class BackgroundReadingTest {
   }
 
   @Test
-  void get_afterASlowReading_pausesLonger() {
+  void get_afterOneSlowReading_startsTheNextAsUsual() {
+    readFor(10);
     assertThat(scrapeAfter(1)).isOne();
-    assertThat(scrapeAfter(2)).isOne();
-    started.remove().run();
+    assertThat(started).hasSize(1);
+  }
+
+  @Test
+  void get_afterTwoSlowReadings_pausesLonger() {
+    readFor(2);
+    readFor(10);
     assertThat(scrapeAfter(39)).isOne();
     assertThat(started).isEmpty();
     assertThat(scrapeAfter(1)).isOne();
     assertThat(started).hasSize(1);
+  }
+
+  private void readFor(long seconds) {
+    assertThat(scrapeAfter(1)).isOne();
+    assertThat(scrapeAfter(seconds)).isOne();
+    started.remove().run();
   }
 
   private double scrapeAfter(long seconds) {
