@@ -28,7 +28,7 @@ final class BackgroundReading<T> {
   private static final Duration PAUSE_MAX = Duration.ofMinutes(2);
   private static final Duration LOG_INTERVAL = Duration.ofHours(1);
 
-  /** Limits expensive readings to 5 % of a thread, however often they are scraped. */
+  /** Limits readings that stay expensive to 5 % of a thread, however often they are scraped. */
   private static final int PAUSE_FACTOR = 20;
 
   /** Where and when readings run. {@code isCurrent} is false while the store's data may be old. */

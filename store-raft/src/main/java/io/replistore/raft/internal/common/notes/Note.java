@@ -31,7 +31,9 @@ public enum Note {
   /** The sessions that a successor may revoke. {@code SessionFile} keeps this file open. */
   SESSIONS("staging/SESSIONS", Content.CHECKSUMMED, Durability.UNSYNCED),
   /** The volume has shrunk. It would otherwise look like a small one that the store has filled. */
-  SHRUNK("staging/SHRUNK", Content.EMPTY, Durability.UNSYNCED);
+  SHRUNK("staging/SHRUNK", Content.EMPTY, Durability.UNSYNCED),
+  /** The bytes of quota per byte of the state's merged files, and the size of those files. */
+  RATIO("staging/RATIO", Content.CHECKSUMMED, Durability.UNSYNCED);
 
   public enum Content {
     /** Only the existence of the file counts. */

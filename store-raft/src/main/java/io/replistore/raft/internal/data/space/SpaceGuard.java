@@ -31,7 +31,7 @@ public final class SpaceGuard {
   private final SpaceExchange exchange;
   private final EntryAllowance allowance;
 
-  private volatile SpacePlan plan = SpacePlan.UNLIMITED;
+  private volatile SpacePlan plan;
   private volatile boolean hasRejectedEntries;
 
   /** {@code measure} requests a measurement without waiting for it. */
@@ -40,7 +40,9 @@ public final class SpaceGuard {
       LocalState state,
       Volume volume,
       MemberSnapshots snapshots,
+      SpacePlan initial,
       Runnable measure) {
+    plan = initial;
     this.measure = measure;
     this.context = context;
     this.state = state;

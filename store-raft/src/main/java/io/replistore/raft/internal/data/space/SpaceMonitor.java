@@ -51,6 +51,7 @@ public final class SpaceMonitor implements AutoCloseable {
   private final MemberSnapshots snapshots;
   private final SpaceReclaimer reclaimer;
   private final SpaceReserve reserve;
+  private final RatioNote ratio;
   private final SpaceGuard guard;
   private final UsualCapacity capacity;
   private final Supplier<CompletableFuture<?>> compaction;
@@ -99,7 +100,10 @@ public final class SpaceMonitor implements AutoCloseable {
     this.executor = executor;
     reserve = new SpaceReserve(context.config().dataDirectory());
     hasShrunk = notes.read(Note.SHRUNK).isPresent();
-    guard = new SpaceGuard(context, state, volume, snapshots, this::checkSoon);
+    ratio = new RatioNote(notes);
+    SpacePlan initial =
+        SpacePlan.initial(ratio.quotaFor(state.storageBytes().orElse(Space.UNLIMITED)));
+    guard = new SpaceGuard(context, state, volume, snapshots, initial, this::checkSoon);
     warnings = new LogThrottle(state.ticker()::nanos, Duration.ofHours(1));
     checking = state.duties().get(DutyKind.SPACE_CHECK);
     reclaiming = state.duties().get(DutyKind.SPACE_RECLAIM);
@@ -224,6 +228,7 @@ public final class SpaceMonitor implements AutoCloseable {
   }
 
   private void execute(SpacePlan plan) {
+    ratio.record(plan);
     guard.exchangeReports();
     volume.limitMerges(plan.backgroundMergeBytesMax());
     switch (plan.action()) {

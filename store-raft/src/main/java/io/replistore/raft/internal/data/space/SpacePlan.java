@@ -36,11 +36,6 @@ record SpacePlan(
   /** Even merged files store each key this often. */
   private static final int COPIES_MAX = 3;
 
-  /** Before the first measurement. */
-  static final SpacePlan UNLIMITED =
-      new SpacePlan(
-          Measurement.NONE, Level.AMPLE, false, 0, Action.NONE, Space.UNLIMITED, DiskQuota.NONE);
-
   /** From {@link #COMPACT} on, each action includes those before it. */
   enum Action {
     NONE,
@@ -64,6 +59,12 @@ record SpacePlan(
    * @param snapshotBytes the smallest snapshot that the leader could send instead
    */
   record MissedLog(long bytes, long snapshotBytes) {}
+
+  /** Before the first measurement. */
+  static SpacePlan initial(DiskQuota history) {
+    return new SpacePlan(
+        Measurement.NONE, Level.AMPLE, false, 0, Action.NONE, Space.UNLIMITED, history);
+  }
 
   static SpacePlan of(Measurement found, ClusterSpace reports, SpacePlan previous) {
     boolean hasTooLongKeys = hasTooLongKeys(found);

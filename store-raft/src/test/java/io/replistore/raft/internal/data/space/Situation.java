@@ -53,7 +53,7 @@ final class Situation {
   /** The plan after one measurement for each of {@code changes}. */
   static SpacePlan planAfter(List<Consumer<Situation>> changes) {
     Situation situation = new Situation();
-    SpacePlan plan = SpacePlan.UNLIMITED;
+    SpacePlan plan = SpacePlan.initial(DiskQuota.NONE);
     for (Consumer<Situation> change : changes) {
       change.accept(situation);
       plan = SpacePlan.of(situation.measurement(), situation.reports, plan);

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.Revision;
 import io.replistore.api.cluster.Alarm;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.NoSpaceException;
@@ -158,6 +159,32 @@ class SmallVolumeTest {
     await().atMost(TIMEOUT).until(() -> store.status().alarms().contains(Alarm.LOW_DISK_SPACE));
 
     assertThat(store.status().compactRevision()).isEmpty();
+  }
+
+  /** The state may take 16 MiB, which only the compacted versions make it exceed. */
+  @Test
+  void restart_betweenACompactionAndItsMerge_keepsTheRemainingHistory() {
+    UnaryOperator<RaftStoreConfig.Builder> config = c -> c.peers("a=a:1");
+    capacity = MIB * MIB;
+    Revision compacted;
+    try (ReplicatedStore store = open("a", config)) {
+      overwrite(store, 9);
+      compacted = store.status().revision();
+      overwrite(store, 9);
+    }
+    capacity = 1_024 * MIB;
+    try (ReplicatedStore store = open("a", config)) {
+      await().atMost(TIMEOUT).until(() -> Files.exists(root.resolve("a/staging/RATIO")));
+      store.kv().compact(compacted);
+    }
+    File state = root.resolve("a/state").toFile();
+    assertThat(tables(state).mapToLong(File::length).sum()).isGreaterThan(16 * MIB);
+
+    capacity = 80 * MIB;
+    ReplicatedStore store = open("a", config, _ -> tableBytes());
+    overwrite(store, 1);
+
+    assertThat(store.status().compactRevision()).contains(compacted);
   }
 
   @Test

@@ -48,6 +48,7 @@ class NoteFilesTest {
       case SESSIONS ->
           new Stored("staging/SESSIONS", "lock\nprocess\n", "checksum=crc32c:b32f5022:13\n", 0);
       case SHRUNK -> new Stored("staging/SHRUNK", "", "", 0);
+      case RATIO -> new Stored("staging/RATIO", "3.5 1024\n", "checksum=crc32c:016ade6e:9\n", 0);
     };
   }
 
