@@ -10,6 +10,7 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.StoreException;
 import io.replistore.simulator.Simulation;
 import io.replistore.simulator.campaign.Dice;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -41,6 +42,7 @@ public final class WriteLedger {
 
   private final SortedMap<Integer, Revision> acknowledged = new TreeMap<>();
   private final Map<Long, MemberId> leaders = new HashMap<>();
+  private final List<Loss> losses = new ArrayList<>();
   private Revision newest = Revision.ZERO;
   private int attempts;
   private int histories;
@@ -91,9 +93,15 @@ public final class WriteLedger {
     return newest;
   }
 
-  /** The number and revision of the first acknowledged write. Its key is never deleted. */
+  /**
+   * The number and revision of the first acknowledged write that no recovery may lose. Its key is
+   * never deleted.
+   */
   Optional<Map.Entry<Integer, Revision>> first() {
-    return Optional.ofNullable(acknowledged.firstEntry());
+    return acknowledged.entrySet().stream()
+        .filter(write -> losses.stream().noneMatch(loss -> loss.includes(write.getValue())))
+        .findFirst()
+        .map(Map.Entry::copyOf);
   }
 
   /** Changes with {@link #beginNewHistory}. */
@@ -114,6 +122,7 @@ public final class WriteLedger {
   public void beginNewHistory() {
     histories++;
     leaders.clear();
+    losses.clear();
     acknowledged.clear();
     newest = Revision.ZERO;
   }
@@ -197,7 +206,8 @@ public final class WriteLedger {
 
   /** A disaster has destroyed data, but a copy up to {@code safe} is left. */
   public Loss beginLoss(Revision safe) {
-    return new Loss(safe, Revision.of(newest.value() + RECOVERY_JUMP_MIN));
+    losses.add(new Loss(safe, Revision.of(newest.value() + RECOVERY_JUMP_MIN)));
+    return losses.getLast();
   }
 
   /** The writes that a recovery may lose. */
@@ -212,11 +222,12 @@ public final class WriteLedger {
 
     /** Asserts that the recovered cluster has all writes up to the safe one, and all of its own. */
     public void verify(ReplicatedStore store) {
-      acknowledged
-          .values()
-          .removeIf(revision -> revision.isAfter(safe) && revision.isBefore(endOfOldCluster));
-
+      acknowledged.values().removeIf(this::includes);
       WriteLedger.this.verify(store);
+    }
+
+    private boolean includes(Revision revision) {
+      return revision.isAfter(safe) && revision.isBefore(endOfOldCluster);
     }
   }
 }
